@@ -151,9 +151,7 @@ export interface ResultSources {
 }
 
 export interface ApiOptions {
-  /**
-   * The path below which all routes are served. It starts with a slash and does not end with one. `/` means no prefix.
-   */
+  /** The path below which all routes are served. It has a leading slash, but no trailing one. `/` means no prefix. */
   readonly routePrefix: string
   /** The maximum number of GET requests of the API that are served at the same time. Must be at least 1. */
   readonly getConcurrency: number

@@ -1,4 +1,4 @@
-// Notices when posts of alerts keep being refused, for whatever reason. Such a server looks calm, although it hears
+// Notices when posts of alerts keep being refused, for whatever reason. Such a server looks calm, although it receives
 // nothing.
 
 import type { FastifyPluginCallback } from 'fastify'

@@ -44,9 +44,7 @@ import { Readiness } from './readiness.ts'
 import { openTransports, prepareToSend } from './transports.ts'
 import { openWebAccess } from './web-access.ts'
 
-/**
- * How long a shutdown waits for requests and for notifications that are being sent, in all. Alertmanager does not wait.
- */
+/** How long a shutdown waits for requests and attempts under way, in all. Alertmanager does not wait. */
 const maxDrainTime: Duration = 5 * second
 
 /** A running Tocsin server. */

@@ -45,9 +45,7 @@ export interface Ports extends FeaturePorts {
    * which keeps tests in virtual time deterministic.
    */
   readonly composerThreads: number
-  /**
-   * How much memory the process may use, in bytes, as the limit of its container says. Undefined if there is no limit.
-   */
+  /** How much memory the process may use, in bytes, as the limit of its container says. Undefined without a limit. */
   readonly memoryLimit?: number | undefined
   /** Whether to expose the process_* and nodejs_* metrics. They describe the whole process, not a single server. */
   readonly processMetrics: boolean

@@ -50,9 +50,7 @@ export class MemberClocks {
     if (this.#differences.delete(name)) this.#changed()
   }
 
-  /**
-   * How far the clock of another instance is ahead of this instance's. Undefined if the instance has not sent its time.
-   */
+  /** How far the clock of another instance is ahead of this instance's. Undefined if it has not sent its time. */
   offsetOf(name: string): Duration | undefined {
     const differences = this.#differences.get(name)
     // A message takes time to arrive, which makes the sender's clock seem to be behind. The greatest difference comes

@@ -9,9 +9,7 @@ export interface Alert {
   readonly labels: LabelSet
   readonly annotations: LabelSet
   readonly startsAt: Timestamp
-  /**
-   * The time at which the alert resolves or has resolved. In a Notification, a firing alert has `zeroTimestamp` here.
-   */
+  /** When the alert resolves or has resolved. In a Notification, a firing alert has `zeroTimestamp` here. */
   readonly endsAt: Timestamp
   /**
    * A link to the source of the alert, or '' if the client sent none. Untrusted: check its scheme before using it as a

@@ -1,14 +1,12 @@
-// The way of a message: from its group, through a step, a rota and fallbacks, to its receiver. The group key that a
-// service gets follows from it. A service knows an incident by its key, and the notification log and the history store
-// nothing else, so the format of the keys must not change.
+// The *delivery path* of a message: from its group, through an escalation step, a rota and fallbacks, to its receiver.
+// The group key that a service gets is made from the path. A service knows an incident by that key, and the
+// notification log and the history store nothing else, so the format of the keys must not change.
 
 import { goQuote } from '../formats/go/text/quote.ts'
 import { goUnquote } from '../formats/go/text/unquote.ts'
 
 export interface DeliveryPath {
-  /**
-   * What the message is about. A `digest resolution` reports resolutions to an integration that has accepted a digest.
-   */
+  /** What the message is about. A `digest resolution` reports resolutions to an integration that got a digest. */
   readonly kind: 'group' | 'notice' | 'digest' | 'digest resolution'
   /** The key of the group, the notice or the digest itself. */
   readonly group: string
@@ -42,7 +40,7 @@ export interface FallbackOnPath {
   readonly member?: string | undefined
 }
 
-/** Where a message goes. */
+/** A receiver, and the path on which a message gets there. */
 export interface Destination {
   readonly path: DeliveryPath
   readonly receiver: string
@@ -50,12 +48,12 @@ export interface Destination {
 
 const noFallbacks: DeliveryPath['fallbacks'] = []
 
-/** Returns the way that leads straight to the receiver. */
+/** Returns the path that leads straight to the receiver. */
 export function directPath(group: string, kind: DeliveryPath['kind'] = 'group'): DeliveryPath {
   return { kind, group, fallbacks: noFallbacks }
 }
 
-/** Returns the way on to the fallback of `failed`. */
+/** Returns the path on to the fallback of `failed`. */
 export function toFallbackOf(path: DeliveryPath, failed: string, member?: string): DeliveryPath {
   return { ...path, fallbacks: [...path.fallbacks, { failed, member }] }
 }
@@ -65,7 +63,7 @@ export function fallbackFor({ fallbacks }: Pick<DeliveryPath, 'fallbacks'>): str
   return fallbacks[0]?.failed
 }
 
-/** Whether a way has passed a step, a rota or a fallback. */
+/** Whether a path passes a step, a rota or a fallback. */
 export function isIndirect({ step, rota, fallbacks }: DeliveryPath): boolean {
   return step !== undefined || rota !== undefined || fallbacks.length > 0
 }
@@ -81,8 +79,8 @@ export function isOutboxKey(groupKey: string): boolean {
 }
 
 /**
- * Returns the group key of a message. Each part of its way adds to it, because the receiver may get the same group on
- * another way too.
+ * Returns the group key of a message. Each part of the path adds to it, because a receiver may get one group both as a
+ * step and as a fallback.
  */
 export function keyOf({ group, step, rota, fallbacks }: DeliveryPath): string {
   let key = group
@@ -92,7 +90,7 @@ export function keyOf({ group, step, rota, fallbacks }: DeliveryPath): string {
   return key
 }
 
-/** Returns a text that is equal for equal addresses. */
+/** Returns a text that is equal for equal destinations. */
 export function idOf({ path, receiver }: Destination): string {
   return `${keyOf(path)}:${receiver}`
 }

@@ -49,8 +49,8 @@ export function resendPause(alert: Alert): Duration {
 
 /**
  * Returns a stored alert as an update finds it. Tocsin is down from 03:00 to 03:30, and `DiskFull` times out at 03:04.
- * An update that starts at 03:20 is a new outage, which must not inherit the acknowledgement. One that starts at 03:35
- * continues the old outage, because a Prometheus that has restarted too gives all its alerts a new start.
+ * An update that starts at 03:20 is a new episode, which must not inherit the acknowledgement. One that starts at 03:35
+ * continues the old episode, because a Prometheus that has restarted too gives all its alerts a new start.
  */
 export function asSeenBy(update: Alert, stored: Alert | undefined, now: Instant): Alert | undefined {
   if (stored?.extension === undefined || !isUnconfirmed(stored, now) || !isFromRule(update)) return stored

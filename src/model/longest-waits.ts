@@ -3,9 +3,7 @@
 
 import { type Duration, minute, second } from './time/instant.ts'
 
-/**
- * For a resend that a gap has kept away: Prometheus' default --rules.alert.resend-delay plus its evaluation interval.
- */
+/** For a resend after a downtime: Prometheus' default --rules.alert.resend-delay plus its evaluation interval. */
 export const maxResendWait: Duration = 2 * minute
 
 /**
@@ -15,9 +13,7 @@ export const maxResendWait: Duration = 2 * minute
  */
 export const maxUnconfirmedTime: Duration = 15 * minute
 
-/**
- * For a paused service, whatever `Retry-After` asks. One answer, perhaps a proxy's, must not hold back later alerts.
- */
+/** For a paused service, whatever `Retry-After` asks. One answer, perhaps a proxy's, must not delay later alerts. */
 export const maxPause: Duration = minute
 
 /**
@@ -32,11 +28,11 @@ export const maxBackoff: Duration = minute
 /** Before a refused digest or notice is tried again. */
 export const retryInterval: Duration = 5 * minute
 
-/** For the place of another attempt in a service's queue. After this time, an attempt counts as slow, and leaves it. */
+/** For a slot in a service's queue. After this time, an attempt counts as slow, and frees its slot. */
 export const slowAfter: Duration = 10 * second
 
 /** Like `slowAfter`, at a mail server. It may be slow on purpose, and refuses a client with too many connections. */
 export const slowMailAfter: Duration = minute
 
-/** Of an escalation step, for a message to the first line that is under way. */
+/** Of an escalation step, for a message to the route's receiver that is under way. */
 export const maxHeadStart: Duration = 5 * second

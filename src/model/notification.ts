@@ -23,17 +23,13 @@ export type NotificationReason =
   | 'suppression ended'
   | 'shift began'
 
-/**
- * Something that makes firing alerts news again. An integration that was last notified before `at` is notified again.
- */
+/** An event after which firing alerts are sent again to each integration that was last notified before `at`. */
 export interface Renotification {
   readonly at: Instant
   readonly reason: NotificationReason
 }
 
-/**
- * The repeat interval of a notification that is never repeated. It is finite, because dead letters are stored as JSON.
- */
+/** The repeat interval of a notification that is never repeated. It is finite, so that JSON can store it. */
 export const noRepeats: Duration = Number.MAX_SAFE_INTEGER
 
 /** Returns the fingerprints of the alerts that a notification calls firing. */
@@ -41,15 +37,12 @@ export function firingIn({ alerts, now }: Notification): ReadonlySet<string> {
   return new Set(alerts.flatMap((alert) => (isResolvedAt(alert, now) ? [] : alert.labels.fingerprint)))
 }
 
-/**
- * Returns the receiver that the route or the step names, also if the notification is on its way to the member of a rota
- * or to a fallback.
- */
+/** Returns the receiver that the route or the step names, even if the message goes to a member or a fallback. */
 export function namedReceiver({ path, receiver }: Destination): string {
   return path.rota?.name ?? fallbackFor(path) ?? receiver
 }
 
-/** Returns the notification as it goes to a receiver on a way. */
+/** Returns the notification as it goes to a destination. */
 export function addressedTo(notification: Notification, { path, receiver }: Destination): Notification {
   return { ...notification, path, groupKey: keyOf(path), receiver }
 }
@@ -140,8 +133,8 @@ export interface Notification {
    */
   readonly isUnconfirmed?: boolean
   /**
-   * On a route that escalates: when the step after this receiver is due, and how long after it. A rate limit holds no
-   * page until then.
+   * On a route that escalates: when the step after this receiver is due, and how long after it. A rate limit must send
+   * a page before that.
    */
   readonly nextStep?: { readonly at: Instant; readonly after: Duration }
   /** Whether integrations are notified of resolved alerts even if these alerts are suppressed. */
@@ -195,9 +188,6 @@ export interface Delivery {
   readonly acknowledgedUntil?: Instant | undefined
   /** When the integration was last notified of the group. Undefined if the notification log has no entry. */
   readonly lastNotified?: Instant
-  /**
-   * The data that the integration stored with the last notification of this group. Undefined for the first
-   * notification.
-   */
+  /** What the integration stored with the group's last message. Undefined for the first notification. */
   readonly previous?: DeliveryData
 }

@@ -410,10 +410,10 @@ test('while the server is down the page keeps its data, and afterwards it marks 
 })
 
 test('while alerts are being refused, neither the page nor the wall says that all is quiet', bulk, async () => {
-  await using deaf = await pageFixture({ configuration })
-  using _ = setInterval(() => void deaf.router.post('/api/v1/alerts', []).catch(() => undefined), 1000)
-  await using list = await deaf.open('/alerts')
-  await using wall = await deaf.open('/wall')
+  await using rejecting = await pageFixture({ configuration })
+  using _ = setInterval(() => void rejecting.router.post('/api/v1/alerts', []).catch(() => undefined), 1000)
+  await using list = await rejecting.open('/alerts')
+  await using wall = await rejecting.open('/wall')
   await list.page.getByRole('heading', { name: 'Alerts do not get in' }).waitFor()
   await wall.page.getByText('alerts are being refused').waitFor()
   for (const { page } of [list, wall]) expect(await page.getByText('All quiet').count()).toBe(0)

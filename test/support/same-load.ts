@@ -169,9 +169,9 @@ export function notificationsByGroup(
     const content = names.join(' ')
     const previous = last.get(group)
     const answered = previous?.respondedAt ?? previous?.at ?? 0
-    const isDoubted = kills.some((kill) => kill <= arrival.at && Math.abs(kill - answered) < uncertainPeriod)
+    const isUncertain = kills.some((kill) => kill <= arrival.at && Math.abs(kill - answered) < uncertainPeriod)
     last.set(group, arrival)
-    if (notifications[group]?.at(-1) === content && isDoubted) continue
+    if (notifications[group]?.at(-1) === content && isUncertain) continue
     notifications[group] = [...(notifications[group] ?? []), content]
   }
   return notifications

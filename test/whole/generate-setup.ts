@@ -119,13 +119,13 @@ export class SetupGenerator {
 
   #receiver(name: string, fallback?: string): Receiver {
     const dice = this.#dice
-    const isFirstLine = fallback === 'sms'
+    const isRouteReceiver = fallback === 'sms'
     return {
       name,
       integrations: this.#integrations(),
       ...(fallback &&
         dice.oneIn(2) && { fallback: { receiver: fallback, after: dice.pick(this.#tempo.fallbackAfter) } }),
-      ...(dice.oneIn(isFirstLine ? 2 : name === 'second' ? 3 : 6) && { limit: this.#limit() }),
+      ...(dice.oneIn(isRouteReceiver ? 2 : name === 'second' ? 3 : 6) && { limit: this.#limit() }),
       ...(dice.oneIn(name === 'second' ? 2 : 4) && { sendAcknowledged: true }),
     }
   }

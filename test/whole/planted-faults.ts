@@ -94,7 +94,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     right: 'hasNewAnswer ? noWait : known',
     wrong: 'noWait',
   },
-  'a step comes before the first line when an answer ends': {
+  "a step comes before the route's receiver when an answer ends": {
     seed: 86,
     file: 'alerting/escalation/escalating-group.ts',
     right: 'hasNewWait && steps.length > 0',
@@ -124,7 +124,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     right: 'void this.#sendResolutions(key, isClosed)',
     wrong: 'void key',
   },
-  'a fallback never hears of resolutions after the outage': {
+  'a fallback never gets resolutions after the outage': {
     seed: 27,
     file: 'alerting/delivery/pending-resolutions.ts',
     right: 'if (!alerts.some(',

@@ -60,7 +60,7 @@ export class AlertStore implements AsyncDisposable {
   readonly #pendingResolves = new Set<Fingerprint>()
   /** The alerts that were loaded from disk at the start, and that no client has resent since. */
   readonly #restored = new Set<Fingerprint>()
-  /** The alerts whose present version has come from another instance. */
+  /** The alerts whose current version has come from another instance. */
   readonly #copies = new Set<Fingerprint>()
   /** When clients last repeated the ends of resolved alerts. */
   readonly #repeatedAt = new Map<Fingerprint, Instant>()
@@ -112,7 +112,8 @@ export class AlertStore implements AsyncDisposable {
         this.#bus.emit({ type: 'alert limited', alertname })
         continue
       }
-      // The groups get a repeated end too, because a silence or an inhibition may have withheld it the first time.
+      // Prometheus resends a resolved alert for 15 minutes. Groups get these too: a silence may have withheld the
+      // first.
       const kept = repeated ?? alert
       stored.push(kept)
       if (repeated) this.#repeatedAt.set(fingerprint, now)
@@ -218,12 +219,10 @@ export class AlertStore implements AsyncDisposable {
     }
   }
 
-  /**
-   * Removes resolved alerts. They stay on disk for `endRetention`, and until their groups have notified of their end.
-   */
+  /** Removes resolved alerts. They stay on disk for `endRetention`, and until their groups have sent the resolution. */
   collectGarbage(): void {
     const referenced = this.#referenceSource()
-    // An alert that has expired during the downtime may yet be extended.
+    // During the start, nothing is removed: an alert that has timed out during the downtime may yet be extended.
     if (referenced === undefined) return
     const now = this.#clock.now()
     const resolved = [...this.all()].filter((alert) => isResolvedAt(alert, now))

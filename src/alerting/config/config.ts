@@ -54,9 +54,7 @@ export interface Config extends AlertRules, UpkeepConfig {
    * text as `config.original`.
    */
   readonly original: () => string
-  /**
-   * The values of the environment variables that were expanded. They can be in any key, and no output may show them.
-   */
+  /** The values of the expanded environment variables. They can be in any key, and no output may show them. */
   readonly expandedValues: readonly Secret[]
   readonly global: GlobalConfig
   /** The glob patterns of the template files. */

@@ -51,9 +51,7 @@ export async function loadConfig(file: string, options: LoadOptions): Promise<Co
   return loadConfigText(await readText(file), file, options)
 }
 
-/**
- * Like loadConfig, but for a text that has already been read. `file` is the path of the text, or another name for it.
- */
+/** Like loadConfig, but for a text that has been read. `file` is the path of the text, or another name for it. */
 export async function loadConfigText(text: string, file: string, options: LoadOptions): Promise<Config> {
   const overlay = await readOverlay(options.overlayFile, options.isOverlayOptional)
   const main = await checkFiles(await runChunked(decodeConfig(text, { ...options, file, overlay })), options)

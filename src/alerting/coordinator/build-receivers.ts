@@ -25,8 +25,7 @@ export interface ReceiverOptions extends Pick<IntegrationContext, 'clock' | 'tra
 
 /**
  * Returns the integrations of all receivers that are in use, and the composer that they share.
- * @param options.receiversWithIncidents are owed a resolved notification, and stay in use even if the configuration does not
- * refer to them
+ * @param options.receiversWithIncidents stay in use for their resolutions, even if no route refers to them
  */
 export function buildReceivers(
   config: Config,

@@ -102,12 +102,10 @@ export class Coordinator {
   }
 
   /**
-   * Resolves when the flushes that came due while the process was down have begun. They have to happen before a client
-   * can change the alerts.
+   * Resolves when the flushes that came due during a downtime have begun. Await this before accepting alerts.
    *
-   * Otherwise, a receiver might never be notified that an alert has resolved. The previous process may have notified
-   * the receiver of the firing alert, and may have been killed before it could record this in the notification log. If
-   * the alert resolved before the next flush, there would seem to be nothing to notify of.
+   * The last process may have sent `DiskFull`, and been killed before it wrote the log entry. If `DiskFull` resolved
+   * before the overdue flush, the receiver would seem not to know it, and would never get the resolution.
    */
   overdueGroupsFlushed(): Promise<unknown> {
     return Promise.all(this.current.receivers.keys().map((receiver) => pause(this.#options.clock, 0, receiver)))
@@ -136,7 +134,7 @@ export class Coordinator {
 
   /**
    * Returns a function that lists the integrations that a group may have notified: those of its receiver, of its steps,
-   * of their members and fallbacks, and of its former ways. It reads each group once, so it is for the alerts of one
+   * of their members and fallbacks, and of its retired paths. It reads each group once, so it is for the alerts of one
    * request.
    */
   recipientsAt(now: Instant): (group: Group) => readonly (Recipient & { readonly isRetired?: true })[] {

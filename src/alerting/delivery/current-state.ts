@@ -1,6 +1,6 @@
-// A digest, a fallback and a dead letter send their alerts some time after the flush, so they first look up the alerts'
-// present state. Their own copies are used only for alerts that the store has forgotten.
-// src/alerting/flush/recheck-alerts.ts implements this interface.
+// A digest, a fallback and a dead letter send their alerts some time after the flush. `DiskFull` is held at 10:00 and
+// silenced at 10:05, so the digest of 10:10 must leave it out. They therefore look up the alerts' current state first.
+// src/alerting/flush/recheck-alerts.ts has the implementation.
 
 import type { Alert } from '../../model/alert.ts'
 import type { Notification } from '../../model/notification.ts'
@@ -23,7 +23,7 @@ export interface RecheckedAlert {
  */
 export interface RecheckScope {
   readonly receiver: string
-  /** Set if `receiver` belongs to an escalation step: the route's own receiver (the first line). */
+  /** Set if `receiver` belongs to an escalation step: the route's own receiver . */
   readonly from?: string | undefined
   /**
    * The key of the alert's group. While the group exists, only its route is checked, and no other route to the same
@@ -31,8 +31,8 @@ export interface RecheckScope {
    */
   readonly groupKey?: string | undefined
   /**
-   * Whether the alert waits in a digest. If so, and with `notify_resolved_when_muted`, its resolution passes even while
-   * the alert is suppressed. That is safe because a digest cannot close a group's incident too early.
+   * Whether the alert waits in a digest. With `notify_resolved_when_muted`, its resolution is then sent even while
+   * other alerts of its group fire under a silence: a digest has its own key, and cannot close the group's incident.
    */
   readonly isInDigest?: boolean
 }
@@ -44,16 +44,16 @@ export interface CurrentState {
    */
   prepare(alerts: readonly Alert[]): Promise<unknown> | undefined
   /**
-   * Returns the present state of earlier copies of alerts, in the same order. An alert that is no longer known counts
+   * Returns the current state of earlier copies of alerts, in the same order. An alert that is no longer known counts
    * as resolved.
    */
   recheck(alerts: readonly Alert[], scopeOf: (alert: Alert) => RecheckScope): readonly RecheckedAlert[]
-  /** Adds the `renotify` and the `nextStep` that a flush with these alerts would have. */
+  /** Adds the hints, such as `renotify`, that a flush with these alerts would have. */
   withDeliveryHints(notification: Notification): Notification
   /** Returns the alerts of the notification's group, or no alerts if the group no longer exists. */
   groupOf(notification: Notification): Iterable<Alert>
   /** Whether an alert causes no notification for now, because resends are still to come after a downtime. */
   awaitsResend(alert: Pick<Alert, 'labels'>): boolean
-  /** Whether the alert of a notice or of a digest says something that is no longer true. */
+  /** Whether a notice is no longer true, such as "this silence ends soon" after the silence was extended. */
   isOutdated(alert: Alert): boolean
 }

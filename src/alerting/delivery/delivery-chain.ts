@@ -1,5 +1,5 @@
-// The way from the end of the pipeline to the integrations: rotas, fallbacks, rate limits, the outbox and the delivery
-// loops. It outlives a reload, so that a notification that is being retried is neither lost nor sent twice.
+// Builds and connects the delivery: the three `DeliveryLayer`s, the rate limits and the outbox. All of these outlive a
+// reload, so that a notification that is being retried is neither lost nor sent twice.
 
 import type { Integration } from '../../integrations/integration.ts'
 import type { Alert } from '../../model/alert.ts'
@@ -31,7 +31,7 @@ export type DeliveryChainOptions = DeliverySources &
   }
 
 export class DeliveryChain {
-  /** Where the pipeline hands its notifications over. */
+  /** The first layer, which gets the notifications of all flushes. */
   readonly rotaDelivery: RotaDelivery
   readonly fallbacks: Fallbacks
   readonly loops: DeliveryLoops
@@ -132,16 +132,16 @@ export class DeliveryChain {
   }
 
   /**
-   * The receivers that may have open incidents from a step, a rota, a fallback or a digest. They are owed resolutions,
-   * whatever a new configuration says.
+   * The receivers that may have open incidents from a step, a rota, a fallback or a digest. They stay in use after a
+   * reload that no longer refers to them, so that they get their resolutions.
    */
   receiversWithIncidents({ hasRotas }: { readonly hasRotas: boolean }): readonly string[] {
     const { notificationLog, rotas } = this.#options
     return [
-      // A rota closes the incidents of the receiver that it has replaced.
+      // If a rota replaces a plain receiver, that receiver still gets its resolutions.
       ...notificationLog.openReceivers(hasRotas ? 'all paths' : 'indirect'),
       ...this.loops.receiversOfIndirectAttempts(),
-      // Other instances may go on notifying them until they have reloaded too.
+      // During a rolling reload, other instances may still page the members of the old rotas.
       ...rotas.all.values().flatMap(membersOf),
       ...this.#queue.receiversOfDigests(),
       ...this.#openDigests.receivers(),
@@ -149,8 +149,9 @@ export class DeliveryChain {
   }
 
   /**
-   * Notes that a flush withholds resolutions: see `markWithheld`. Returns false if an attempt under way still calls one
-   * of their alerts firing. Its log entry will lack the mark, so the group must keep the alerts for its next flush.
+   * Records that alerts have resolved while they were suppressed: see `markWithheld`. Returns false if an attempt under
+   * way still has one of them as firing. That attempt will overwrite the log entry, so the next flush must record it
+   * again.
    */
   withhold(flushed: Notification, withheld: readonly Alert[], group: GroupHandle): boolean {
     markWithheld(flushed, withheld, { notificationLog: this.#options.notificationLog, loops: this.loops })
@@ -174,9 +175,7 @@ export class DeliveryChain {
     }
   }
 
-  /**
-   * Makes one attempt with the present state of an earlier notification. Resolves with the reason if nothing was sent.
-   */
+  /** Sends a dead letter again, with the current state of its alerts. Resolves with the reason if nothing was sent. */
   async redeliver(redelivery: Redelivery): Promise<string | undefined> {
     const { notification } = redelivery
     await prepareWithGroup(notification, this.currentState)

@@ -1,5 +1,6 @@
-// Finds out what an integration has really received about an alert. The notification log is not enough for that: an
-// entry also lists alerts that wait for a digest, or that did not fit into the message, as if they had been sent.
+// Finds the *delivery status* of an alert at an integration: not sent, held for a digest, left out of a message, or
+// named in one. The notification log is not enough for that, because it lists held and left-out alerts as if they were
+// sent.
 
 import type { AlertStatus } from '../../model/alert.ts'
 import { type FallbackOnPath, keyOf, pathOfKey, toFallbackOf } from '../../model/delivery-path.ts'
@@ -11,7 +12,6 @@ import type { DeliverySources } from './delivery-sources.ts'
 import { digestEnvelope, partKey } from './outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from './outbox/queued-notices.ts'
 
-/** How far an alert has got towards an integration. */
 export type DeliveryStatus = { readonly state: 'none' } | Held | Accepted
 
 /** The alert waits for a digest. */
@@ -48,7 +48,10 @@ export interface Accepted {
   readonly sender?: string
   /** Present if some recipients of a mail were refused permanently: which, and why. */
   readonly refusal?: string
-  /** Present if the outage that the message reported is over, and its resolution was withheld. */
+  /**
+   * Present if the alert has resolved under a suppression since. If it fires now, the message was about an earlier
+   * episode.
+   */
   readonly resolvedWhileSuppressed?: true
 }
 
@@ -56,7 +59,7 @@ export type DeliveryStatusOf = (labels: LabelSet) => DeliveryStatus
 
 const none: DeliveryStatus = { state: 'none' }
 
-/** Returns the accepted message from which the integration knows of the alert's present outage, if there is one. */
+/** Returns the accepted message that has told the integration of the alert's current episode, if there is one. */
 export function firingMessage(status: DeliveryStatus): Accepted | undefined {
   if (status.state === 'held') return status.earlier
   return status.state !== 'none' && status.alertStatus === 'firing' && !status.resolvedWhileSuppressed
@@ -64,15 +67,12 @@ export function firingMessage(status: DeliveryStatus): Accepted | undefined {
     : undefined
 }
 
-/** Whether the integration knows of the alert's present outage, or will learn of it from a waiting digest. */
-export function hasOutage(status: DeliveryStatus): boolean {
+/** Whether the integration knows of the alert's current episode, or will learn of it from a waiting digest. */
+export function hasCurrentEpisode(status: DeliveryStatus): boolean {
   return status.state === 'held' ? isOpen(status) : firingMessage(status) !== undefined
 }
 
-/**
- * Whether the integration knows the alert as firing, or will learn so from a waiting digest. The integration is then
- * owed the resolution.
- */
+/** Whether the integration has the alert as firing, or will from a waiting digest. If so, it needs the resolution. */
 export function isOpen(status: DeliveryStatus): boolean {
   return status.state !== 'none' && status.alertStatus === 'firing'
 }
@@ -108,10 +108,7 @@ export class DeliveryStatuses {
     this.#options = options
   }
 
-  /**
-   * Returns an integration's receipts for the alerts of a group, a step, a fallback or a digest. Call it again after a
-   * change, or they are outdated.
-   */
+  /** Returns the statuses of the alerts that were sent under a key. They are outdated after any change. */
   of(groupKey: string, integration: IntegrationRef): DeliveryStatusOf {
     const last = this.#options.notificationLog.last(groupKey, integration)
     const deliveryStatusOf = this.#inMessageOrDigest(last, groupKey, integration)
@@ -140,28 +137,28 @@ export class DeliveryStatuses {
     if (hold === undefined && waiting.length === 0) return listed
     const heldIn = hold && digestEnvelope(integration, hold.dueAt).groupKey
     const inDigest = heldIn === undefined ? () => none : this.#inDigest(heldIn, integration)
-    // Search the digest that holds the group's last notification first. On a route that escalates, that digest may be
-    // due before an older digest.
+    // The digest that holds the group's last notification is searched first. It need not be the one that is due last,
+    // because an escalation can shorten the wait.
     const isLast = ({ envelope }: QueuedNotice): number => Number(envelope.dueAt === hold?.dueAt)
     const newestFirst = waiting.toReversed().sort((one, other) => isLast(other) - isLast(one))
     const earlier: Accepted = { state: 'named', alertStatus: 'firing', at: hold ? hold.sentAt : last?.at }
     return (labels) => {
       const status = listed(labels)
-      // Another instance has sent the alert in a message. Ignore the waiting digests: the alert's removal from them may
-      // not have arrived here yet.
+      // Instance A holds `DiskFull` at 10:00, and B sends it at 10:01. B's log entry may arrive before its removal of
+      // the alert from the digest, so the entry counts.
       if (hold === undefined && last?.receivedAt !== undefined && status.state !== 'none') return status
       for (const { envelope, entries, dueAt, isBeingSent, sent } of newestFirst) {
         const entry = entries.get(labels.fingerprint)?.find(({ source }) => source?.groupKey === groupKey)
         if (entry === undefined) continue
         const accepted = sent(labels)
         if (accepted.state !== 'none') return accepted
-        // The alert was held as new, but a message of the group has already reported this episode. The instance that
-        // held the alert did not know of the message, so the message counts.
+        // During a partition, A holds `DiskFull` as new, while B sends it. B's message counts.
         if (!hold && entry.source?.isNew && isOpen(status) && (last?.at ?? 0) >= entry.alert.startsAt.at) return status
         // The time in the log entry applies to this alert only if the log entry lists the alert.
         const hasTime = hold ? status.state !== 'none' : isOpen(status)
         const alertStatus = isOpen(status) ? 'firing' : 'resolved'
-        // Without send_resolved, an earlier message no longer counts once the group has recorded that nothing fires.
+        // `DiskFull` is sent at 10:00, resolves without `send_resolved`, and is held at 11:00. The message of 10:00 was
+        // about another episode.
         const hasEnded = last?.has('firing') === false && this.#options.sendsResolved(integration) === false
         return {
           state: 'held',
@@ -177,8 +174,7 @@ export class DeliveryStatuses {
       if (hold === undefined || heldIn === undefined || last === undefined || status.state === 'none') return status
       const accepted = inDigest(labels)
       if (accepted.state !== 'none') return accepted
-      // Another instance has held the alert, and the records of the digest have not arrived here yet. Report the alert
-      // as held anyway.
+      // Instance A holds `DiskFull`, and its log entry arrives here before the digest's records do.
       if (last.receivedAt !== undefined && hold.dueAt > clock.now())
         return {
           state: 'held',
@@ -189,8 +185,8 @@ export class DeliveryStatuses {
           earlier: undefined,
         }
       if (status.alertStatus === 'resolved') return none
-      // No digest lists the alert any more, so an earlier message must have reported it. The time of that message is
-      // known only if the digest has dropped all firing alerts of the group.
+      // `DiskFull` is sent at 10:00, and its repeat is held at 11:00. The digest drops it, so the message of 10:00 is
+      // the last. Its time is known only if the digest has dropped all firing alerts of the group.
       return hold.isDropped ? earlier : { ...earlier, at: undefined }
     }
   }
@@ -206,10 +202,10 @@ export class DeliveryStatuses {
   }
 
   /**
-   * Returns the receipts of a fallback's integration. Besides the group's notifications, the fallback may have got an
-   * alert in a digest that the failing receiver did not accept.
+   * Returns the delivery statuses of a fallback's integration. Besides the group's notifications, the fallback may have
+   * got an alert in a digest that the failing receiver did not accept.
    * @param own the result of `of` for the fallback's integration
-   * @param hop how the fallback was reached, and the receipts of the failing receiver's integrations
+   * @param hop how the fallback was reached, and the delivery statuses of the failing receiver's integrations
    */
   atFallback(
     own: DeliveryStatusOf,
@@ -236,10 +232,7 @@ export class DeliveryStatuses {
     }
   }
 
-  /**
-   * Returns the receipts from all parts of a digest. They are built only on the first question about an alert, because
-   * most callers never ask.
-   */
+  /** Returns the statuses from all parts of a digest. They are built on demand, because most callers never ask. */
   #inDigest(digestKey: string, integration: IntegrationRef): DeliveryStatusOf {
     const entries: LastNotification[] = []
     for (;;) {
@@ -254,10 +247,7 @@ export class DeliveryStatuses {
     }
   }
 
-  /**
-   * Returns the receipts that follow from one log entry. Treats the entry as a sent message, even if the notification
-   * was held.
-   */
+  /** Returns the statuses that follow from one log entry, as if its notification had been sent and not held. */
   #inMessage(last: LastNotification | undefined, integration: IntegrationRef): DeliveryStatusOf {
     if (last === undefined) return () => none
     const { isSentByOther, sender = '' } = last.sender

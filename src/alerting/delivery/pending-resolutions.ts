@@ -1,5 +1,6 @@
-// An integration is owed the resolutions of the alerts that it knows as firing, even while it gets no other
-// notifications of their group. Without them, its incident would stay open.
+// An integration needs the resolution of each alert that it has as firing, even if it gets no other notifications of
+// the group. A fallback gets `DiskFull` at 10:05, and the receiver recovers at 10:10. When `DiskFull` resolves at
+// 11:00, the fallback is notified too, or its incident would stay open.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { firingIn, type Notification, noRepeats } from '../../model/notification.ts'
@@ -14,7 +15,7 @@ interface Sources {
   readonly statuses: Pick<DeliveryStatuses, 'of'>
 }
 
-/** Whether an integration is owed the resolution of an alert, now or when the alert resolves. */
+/** Whether an integration has an alert as firing, and so needs its resolution, now or when the alert resolves. */
 export function isResolutionPending(
   { last, deliveryStatusOf }: Pick<Recipient, 'last' | 'deliveryStatusOf'>,
   alert: Alert,
@@ -24,9 +25,9 @@ export function isResolutionPending(
 }
 
 /**
- * Sends each integration of the notification's receiver the resolutions that it is owed. The message also lists the
- * alerts that the integration knows as firing and that still fire. No other alert is sent, and no repeat. The group may
- * forget its resolved alerts if all results are true.
+ * Sends each integration of the notification's receiver its pending resolutions. The message also lists the alerts that
+ * the integration knows as firing and that still fire. No other alert is sent, and no repeat. The group may forget its
+ * resolved alerts if all results are true.
  */
 export function sendResolutions(
   notification: Notification,
@@ -35,8 +36,7 @@ export function sendResolutions(
 ): readonly (boolean | Promise<boolean>)[] {
   const { groupKey, now } = notification
   const targets = loops.targetsOf(notification, group)
-  // An attempt under way may still open an incident. The group must then keep its resolved alerts, so that the next
-  // flush can close the incident.
+  // If the page for `DiskFull` is still being sent when it resolves, the group keeps the alert for its next flush.
   const isSending = targets.some(
     ({ activity }) => activity?.attempt && firingIn(activity.attempt.notification).size > 0,
   )

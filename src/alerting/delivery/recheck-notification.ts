@@ -1,4 +1,4 @@
-// Updates a waiting notification with the present state of its alerts.
+// Updates a waiting notification with the current state of its alerts.
 
 import { compareAlerts, isResolvedAt } from '../../model/alert.ts'
 import { withMarks } from '../../model/marks.ts'
@@ -32,8 +32,9 @@ export function recheckNotification(waiting: Notification, currentState: Current
         : waiting
     }
     case 'digest': {
-      // The digest drops a held resolution if the alert fires again, because the alert's group sends that news. It also
-      // drops an alert that has resolved while it was held for an escalation step, so that no one at the step is woken.
+      // The resolution of `DiskFull` is held at 10:00, and it fires again at 10:05. Its group reports that, so the
+      // digest drops it. It also drops an alert that was held for a step and has resolved since, which would wake the
+      // step for nothing.
       const isNeedless = ({ copy, alert }: RecheckedHeldAlert): boolean =>
         isResolvedAt(copy, now) ? !isResolvedAt(alert, now) : isResolvedAt(alert, now) && isForStep(copy)
       const passing = recheckHeld(listedIn(waiting), receiver, currentState).flatMap((held) =>
@@ -51,8 +52,8 @@ export function recheckNotification(waiting: Notification, currentState: Current
           rechecked.filter(({ verdict }) => verdict === 'passes'),
           currentState,
         )
-      // An alert that is no longer due stays in the message, because the receiver would otherwise think that it has
-      // resolved.
+      // A step was paged for db-1 and db-2, and db-1 is acknowledged. db-1 stays in the message, or the step would
+      // think that it has resolved.
       const kept = rechecked.filter(({ verdict }) => verdict !== 'suppressed')
       const stopped = kept.filter(({ alert, verdict }) => verdict === 'rerouted' || isResolvedAt(alert, now))
       const notDue = [...new Set([...(waiting.notDue ?? []), ...stopped.map(({ alert }) => alert.labels.fingerprint)])]
@@ -72,15 +73,15 @@ export function withoutSuppressed(waiting: Notification, currentState: CurrentSt
   const rechecks = currentState.recheck(firing, () => scopeOf(waiting))
   const suppressed = new Set(firing.filter((_, index) => rechecks[index]?.verdict === 'suppressed'))
   if (suppressed.size === 0) return waiting
-  // Resolutions alone would close the incident. Whether that is right is for the next flush to decide.
+  // All firing alerts are suppressed now. A message with only the resolved ones would close the incident too early.
   if (suppressed.size === firing.length) return { ...waiting, alerts: [] }
   const rest = waiting.alerts.flatMap((alert) => (suppressed.has(alert) ? [] : { alert }))
   return withAlerts(waiting, rest, currentState)
 }
 
 /**
- * Reviews the alerts of a notification and those of its group. An alert that has moved to another group is left out:
- * that group notifies of it.
+ * Rechecks the alerts of a notification and of its group. A firing alert that a reload has moved to another group is
+ * left out, because that group sends it.
  */
 function recheckWithGroup(waiting: Notification, currentState: CurrentState, now: Instant): readonly RecheckedAlert[] {
   const escalation = waiting.alerts[0]?.marks?.escalation
@@ -96,10 +97,7 @@ function recheckWithGroup(waiting: Notification, currentState: CurrentState, now
     .filter(({ alert }) => grouped.has(alert.labels.fingerprint) || isResolvedAt(alert, now))
 }
 
-/**
- * Replaces the alerts. Computes `renotify` again, because the alert that caused the renotification may have resolved or
- * been answered.
- */
+/** Replaces the alerts, and computes `renotify` again: the alert that caused it may be resolved or acknowledged. */
 function withAlerts(
   { renotify, ...waiting }: Notification,
   rechecked: readonly Pick<RecheckedAlert, 'alert'>[],

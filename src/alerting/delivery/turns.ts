@@ -52,10 +52,7 @@ export interface Turns {
    * awaited instance has failed.
    */
   wasHandedOver?(key: string): boolean
-  /**
-   * Called by the cluster code, not by the delivery loops, when an entry of the notification log has arrived from
-   * another instance.
-   */
+  /** Called by the cluster, not by the delivery loops, when a log entry has arrived from another instance. */
   notified?(key: string): void
 }
 

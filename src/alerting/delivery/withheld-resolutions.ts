@@ -1,6 +1,7 @@
-// A suppression withholds a resolution, so the notification log goes on listing the alert as firing. In Alertmanager,
-// that hides the alert's next outage until `repeat_interval` has passed. Tocsin marks the outage as over in the log
-// entry, and the next one is news. The alert stays listed, because its incident is still open.
+// `DiskFull` is sent at 10:00, and resolves under a silence at 10:10, so its resolution is *withheld*: the notification
+// log still lists it as firing. If it fires again at 11:00, Alertmanager sends nothing until `repeat_interval` has
+// passed. Tocsin marks the alert in the log entry, and sends it at 11:00. It stays listed, because its incident is
+// still open.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { idOf } from '../../model/delivery-path.ts'
@@ -17,7 +18,7 @@ interface Sources {
 }
 
 /**
- * Call this when a flush withholds a resolution. Marks the entries of all the group's ways, or at a step those of the
+ * Call this when a flush withholds a resolution. Marks the entries of all the group's paths, or at a step those of the
  * step.
  * @param flushed the notification before its suppressed alerts were removed
  * @param withheld its resolved alerts that are suppressed
@@ -26,8 +27,8 @@ export function markWithheld(flushed: Notification, withheld: readonly Alert[], 
   const { path, alerts, now } = flushed
   const firing = alerts.flatMap((alert) => (isResolvedAt(alert, now) ? [] : alert.labels))
   const ended = withheld.map(({ labels }) => labels)
-  // Without send_resolved, an entry also lists alerts that have resolved unsuppressed. `db-1` flaps while `db-2` stays
-  // down: its returns are no new outages. That changes only when the whole group has resolved.
+  // Without `send_resolved`, an entry also lists alerts that have resolved unsuppressed. If db-1 flaps while db-2 stays
+  // down, db-1 must not be sent each time. So those alerts are marked only once the whole group has resolved.
   const dataOf = (last: LastNotification) =>
     firing.length > 0 ? last.dataIfResolved(ended, firing) : last.dataIfOnlyFiring([])
   const indirect = [...sources.notificationLog.indirectDestinationsOf(path.group)].filter(
@@ -39,8 +40,8 @@ export function markWithheld(flushed: Notification, withheld: readonly Alert[], 
 }
 
 /**
- * Call this at a start, once the groups are open. Marks what the last process has not: it was killed during a flush,
- * or it was a version before 0.6.
+ * Call this at a start, once the groups are open. Adds the marks that are missing because the last process was killed
+ * during a flush, or was a version before 0.6.
  * @param labelsOf returns the labels of an alert that fires or is in a group, and otherwise undefined
  */
 export function markAtStart(labelsOf: (fingerprint: string) => LabelSet | undefined, sources: Sources): void {
@@ -51,7 +52,7 @@ export function markAtStart(labelsOf: (fingerprint: string) => LabelSet | undefi
     const firing = listed.flatMap((fingerprint) => labelsOf(fingerprint) ?? [])
     if (firing.length === listed.length) continue
     const integration = { receiver: entry.receiver, name: entry.integration, index: entry.index }
-    // Without send_resolved, an alert that returns while others fire is no news, unless it was suppressed.
+    // Without `send_resolved`, a missing alert may just have resolved as usual: see `markWithheld`.
     if (firing.length === 0 || sources.loops.sendsResolved(integration))
       mark({ integration, last }, last.dataIfOnlyFiring(firing), sources)
   }

@@ -29,7 +29,7 @@ export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'startA
   readonly isPendingOnRetiredPath?: (assignment: GroupAssignment) => boolean
   /** How long a group keeps a resolved alert whose notification cannot be delivered. */
   readonly retention: Duration
-  /** Sends a notification through the pipeline. Resolves with true if nothing is left to deliver. */
+  /** Runs the phases of a flush (flush/flush-phases.ts). Resolves with true if nothing is left to deliver. */
   readonly notify: (notification: Notification, group: Group) => Promise<boolean>
   /** Called with each group that has stopped. */
   readonly onGroupStop: (group: Group) => void
@@ -94,8 +94,7 @@ export class Dispatcher {
     const groups = new Map([...(predecessor?.groups() ?? [])].map((group) => [group.name, group]))
     const timerOf = (name: string): GroupTimer | undefined => timers.get(name)
     const { adopted, opened } = planAdoption(assignments, { groups, timerOf, isPendingOnRetiredPath }, now)
-    // Groups that keep an existing key are added first, so that `unusedKeyFor` does not give the same key to a new
-    // group.
+    // Groups that keep their keys are added first, so that `unusedKeyFor` does not give such a key to a new group.
     for (const plan of adopted) this.#adopt(plan, now)
     const isMoved = ({ name }: PlannedGroup): number => Number(timerOf(name)?.groupKey !== undefined)
     for (const plan of opened.toSorted((one, other) => isMoved(other) - isMoved(one))) this.#reopen(plan, now)

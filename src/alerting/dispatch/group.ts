@@ -23,16 +23,11 @@ import type { GroupTimer } from './group-timers.ts'
 
 /** The dispatcher that has opened or adopted the group. */
 export interface GroupOwner {
-  /**
-   * Returns a promise while the alerts may be outdated, because this instance catches up with its cluster. Flushes wait
-   * for it.
-   */
+  /** Returns a promise while this instance catches up with its cluster. Flushes wait, as alerts may be outdated. */
   readonly settling?: (() => Promise<void> | undefined) | undefined
-  /**
-   * Returns the time before which no group is flushed (--dispatch.start-delay). It changes when the wall clock is set.
-   */
+  /** Returns the end of `--dispatch.start-delay`, which moves when the wall clock is set. */
   readonly startAt: () => Instant
-  /** Notifies the receiver. Resolves with true if nothing is left to deliver. */
+  /** Runs the phases of a flush (flush/flush-phases.ts). Resolves with true if nothing is left to deliver. */
   notify(notification: Notification, group: Group): Promise<boolean>
   /** Called when the `timer` of the group has changed. */
   onTimerChange(group: Group): void
@@ -56,14 +51,9 @@ export interface GroupOptions {
    * following flushes happen as if the first one had been on time.
    */
   readonly firstFlush: Instant
-  /**
-   * The time at which the group was opened. The group does not have to notify of alerts that resolved before this time.
-   */
+  /** When the group was opened. It does not have to notify of alerts that resolved before then. */
   readonly openedAt: Instant
-  /**
-   * When a reload had brought the route back, before the group was opened. A group that a reload adopts has missed
-   * nothing.
-   */
+  /** When a reload brought the route back, if that was before the group was opened. See `RestoredRoutes`. */
   readonly routeRestoredAt?: Instant | undefined
   /** How long the group keeps a resolved alert whose notification cannot be delivered. */
   readonly retention: Duration
@@ -245,10 +235,7 @@ export class Group {
     void this.#notify({ ...this.#takeSnapshot(this.#clock.now()), untilNextFlush: this.#route.groupInterval })
   }
 
-  /**
-   * Like `flushNow`, but from a timer. Timers share a time budget, so this may be called for thousands of groups at
-   * once.
-   */
+  /** Like `flushNow`, but from a timer, so that calls for thousands of groups do not block the event loop. */
   flushSoon(): void {
     this.#runAt(this.#clock.now(), () => this.flushNow())
   }
@@ -306,8 +293,7 @@ export class Group {
       return true
     }
     const settling = this.#owner.settling?.()
-    // Run the task from a timer. Timers share a time budget, so thousands of postponed flushes do not block the event
-    // loop.
+    // Timers share a time budget, so thousands of postponed flushes do not block the event loop.
     void settling?.then(() => this.#runAt(clock.now(), task))
     return settling !== undefined
   }
@@ -342,9 +328,8 @@ export class Group {
 
   /** Removes the alerts that were resolved in a delivered notification, unless they have been updated since. */
   #removeResolved({ alerts, now }: Notification): void {
-    // `now - 1` excludes alerts that resolve after the flush, but in the same millisecond. It also excludes alerts that
-    // resolved in this millisecond before the flush, so these may be flushed again after a restart. The notification
-    // log then prevents a second notification.
+    // An alert may still resolve in the millisecond of the flush, so that millisecond does not count as notified. After
+    // a restart, an alert may therefore be flushed twice, but the notification log prevents a second message.
     this.#resolvedNotifiedThrough = Math.max(this.#resolvedNotifiedThrough, now - 1)
     const resolved = alerts.filter((alert) => isResolvedAt(alert, now))
     if (resolved.length === 0) return
@@ -402,10 +387,7 @@ export function snapshotOf(group: GroupState, now: Instant, flush = 0): Notifica
   }
 }
 
-/**
- * Returns the key of a group that was opened by this route. Follows Alertmanager's dispatch/dispatch.go
- * (aggrGroup.GroupKey).
- */
+/** Returns the key of a group of this route. Follows Alertmanager's dispatch/dispatch.go (aggrGroup.GroupKey). */
 export function groupKeyFor(route: Route, labels: LabelSet): string {
   return `${route.key}:${labels}`
 }

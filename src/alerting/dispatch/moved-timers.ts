@@ -29,8 +29,7 @@ export function movedTimers(
     ({ receiver, labels }) => `${receiver}:${labels}`,
   )
   const moved = new Map<string, GroupTimer>()
-  // Several old timers may fit a new group. The first pass gives it the timer of an old group that has sent one of its
-  // alerts. The second takes any.
+  // Several old timers may fit a new group. The first pass prefers one whose group has sent an alert of the new group.
   for (const fits of orphans.size === 0 ? [] : [hasNotified, () => true]) {
     for (const assignment of newcomers) {
       const { name, route, labels } = assignment

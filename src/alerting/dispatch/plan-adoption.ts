@@ -31,8 +31,8 @@ export interface KnownGroups<G extends ExistingGroup> {
   /** Returns the saved timer of a group, or undefined if there is none. */
   readonly timerOf: (name: string) => GroupTimer | undefined
   /**
-   * Whether a resolved alert is needed to close an incident that a group with the same key has opened, such as that of
-   * a rota before its renaming.
+   * Whether a resolved alert must still close an incident on a retired path, such as that of a rota before its
+   * renaming.
    */
   readonly isPendingOnRetiredPath?: (assignment: GroupAssignment) => boolean
 }

@@ -1,5 +1,5 @@
-// The escalation of one group. A review brings the waits up to date, hands the unanswered alerts to the steps that are
-// due, and sets the timer for the next review. A review reads only the present state, so an extra review does no harm.
+// The escalation of one group. An *evaluation* updates the waits, hands the unanswered alerts to the steps that are
+// due, and sets the timer for the next evaluation. It reads only the current state, so an extra one does no harm.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Requester } from '../../model/escalation.ts'
@@ -21,8 +21,8 @@ import { isSameStep, type Step, type StepRequest, stepsOf } from './steps.ts'
 import { resumedSince, runningSince } from './wait.ts'
 
 /**
- * The delay of a review, for each alert in the group: 10,000 alerts mean 0.5 s. A review reads all alerts, so large
- * groups are reviewed less often.
+ * The delay of an evaluation, for each alert in the group: 10,000 alerts mean 0.5 s. An evaluation reads all alerts, so
+ * large groups are evaluated less often.
  */
 const pausePerAlert: Duration = 0.05
 
@@ -67,13 +67,13 @@ export class EscalatingGroup {
   #timer: Timer | undefined
   #evaluateAt: Instant = Number.POSITIVE_INFINITY
   /**
-   * The deadline for the flush that follows an inhibition, or infinity if there is none. The deadline leaves the first
-   * line half of the first step's `after` to answer.
+   * When the group is flushed at the latest after an inhibition has ended, or infinity. If the first step has
+   * `after: 10m`, that is 5 minutes later, so the route's receiver has time to answer.
    */
   #flushBy: Instant = Number.POSITIVE_INFINITY
   #isStopped = false
   /**
-   * Whether the route is on duty, and until what time. Cached until the next review, because `stateOf` needs it for
+   * Whether the route is on duty, and until what time. Cached until the next evaluation, because `stateOf` needs it for
    * each alert.
    */
   #activity: Activity | undefined
@@ -88,8 +88,8 @@ export class EscalatingGroup {
   }
 
   /**
-   * Schedules a review for `at`, unless an earlier one is scheduled. The start delay and `pausePerAlert` can postpone
-   * the review.
+   * Schedules an evaluation for `at`, unless an earlier one is scheduled. The start delay and `pausePerAlert` can
+   * postpone the evaluation.
    */
   wake(at: Instant): void {
     if (this.#isStopped || at >= this.#evaluateAt) return
@@ -115,10 +115,7 @@ export class EscalatingGroup {
     return this.#evaluate(notification)
   }
 
-  /**
-   * Returns what `amend` needs for a notification of the group or of a step. Undefined if the route has no steps, or
-   * not that one.
-   */
+  /** Returns the state for a notification of the group or of a step. Undefined if the route lacks that step. */
   escalationStateOf({ path, alerts, notDue = [], now }: Notification): EscalationState | undefined {
     const { steps, group, waits } = this
     if (!steps.some((step) => path.step === undefined || isSameStep(step, path.step))) return undefined
@@ -155,10 +152,7 @@ export class EscalatingGroup {
     return since && this.steps.map(({ after }) => since + after).find((at) => at > this.#sources.clock.now())
   }
 
-  /**
-   * The time of the extra flush that notifies the first line before the next step. Infinite if no extra flush is
-   * needed.
-   */
+  /** The time of the extra flush that notifies the route's receiver before the next step, or infinity. */
   get flushBeforeStep(): Instant {
     const { nextStepAt } = this
     return nextStepAt !== undefined && this.#receiverLacksAlerts ? Math.min(nextStepAt, this.#flushBy) : this.#flushBy
@@ -180,7 +174,7 @@ export class EscalatingGroup {
     const { fingerprint } = alert.labels
     const progress = waits.progressOf(alert)
     const isWaiting = progress ? runningSince(progress) !== undefined : waits.unanswered.has(fingerprint)
-    // The acknowledgement is looked up here, so that the API shows it before the next review.
+    // The acknowledgement is looked up here, so that the API shows it before the next evaluation.
     const since =
       isWaiting && !acknowledgements.find(fingerprint) ? (runningSince(waits.wait) ?? progress?.since) : undefined
     if (isResolvedAt(alert, clock.now()) || (progress ?? since) === undefined) return undefined
@@ -228,7 +222,7 @@ export class EscalatingGroup {
     const snapshot = snapshotOf({ route, key, labels, alerts: [alert] }, now)
     if (isResolvedAt(alert, now) || current().pipeline.unsuppressed(snapshot).length === 0) return undefined
     const awaited = this.stateOf(alert)?.awaited ?? this.steps
-    // A step that pages the first line again is of no help to whoever asks.
+    // A step may page the route's receiver again. That is skipped, because whoever asks for help is that receiver.
     const step = awaited.find(({ id, receiver }) => !tried.includes(id) && receiver !== route.receiver) ?? awaited[0]
     if (step === undefined) return undefined
     const waited = Math.max(step.after, now - (runningSince(this.waits.wait) ?? now))
@@ -237,8 +231,8 @@ export class EscalatingGroup {
 
   /** Pages a step at once, after the route's receiver. */
   async escalateNow(request: StepRequest, requester: Requester): Promise<void> {
-    // Review the group first. Otherwise, a later review could find an earlier answer, restart the wait, and so undo the
-    // request.
+    // The waits are updated first. Otherwise, the next evaluation could find an acknowledgement from a moment ago,
+    // restart the wait, and so undo the request.
     await this.#advanced()
     this.waits.skipTo(request, requester, this.#sources.clock.now())
     this.group.flushNow()
@@ -256,7 +250,7 @@ export class EscalatingGroup {
     return this.steps.filter((step) => this.#deliveryOf(step).recipients(step).some(hasAlert))
   }
 
-  /** Reviews the group when its timer fires. Waits first until this instance has caught up with its cluster. */
+  /** Evaluates the group when its timer fires. Waits first until this instance has caught up with its cluster. */
   #woken(): void {
     const { clock, currentState, startAt } = this.#sources
     const settling = currentState.prepare([])
@@ -274,13 +268,11 @@ export class EscalatingGroup {
    */
   async #evaluate(flushed?: Notification): Promise<boolean> {
     await this.#advanced(flushed)
-    // A resolved alert is handed to the steps even if none has been due since the start. One may have been paged
-    // before.
+    // Resolved alerts always go to the steps, because a step may have been paged before a restart.
     const hasResolved = flushed?.alerts.some((alert) => isResolvedAt(alert, flushed.now))
     const isRetrying = this.#deliveries.values().some((delivery) => delivery.isUndelivered)
     if (!hasResolved && !isRetrying && !this.#hasEscalated) return !this.#isStopped
-    // If the group's flush is overdue, the steps wait for it, so that the first line is notified first. The flush
-    // brings another review.
+    // After a restart, both a flush and a step may be overdue. The step waits for the flush, which evaluates again.
     if (flushed === undefined && this.group.nextFlush <= this.#sources.clock.now()) return false
     await this.#routeReceiver.headStart()
     const results = await Promise.all(
@@ -319,7 +311,7 @@ export class EscalatingGroup {
       group.flushNow()
     }
     const times = [changesAt, this.#flushBy, ...awaited.map(({ after }) => since + after)]
-    // Time intervals begin and end at whole minutes, so a route that uses them is reviewed every minute.
+    // Time intervals begin and end at whole minutes, so a route that uses them is evaluated every minute.
     if (group.route.muteTimeIntervals.length + group.route.activeTimeIntervals.length > 0)
       times.push(now - (now % minute) + minute)
     this.wake(Math.min(...times))
@@ -353,8 +345,8 @@ export class EscalatingGroup {
 
   *#handOver(isFlush: boolean): Generator<void, readonly Promise<boolean>[], void> {
     const unanswered = [...this.waits.unanswered.values()]
-    // The first line gets each repeat before the steps do. So a step repeats only at a flush, and not while the first
-    // line waits for a digest.
+    // With `repeat_interval: 1h`, the route's receiver gets the repeat at 11:00 before the step does. So a step repeats
+    // only at a flush, and not while the receiver's repeat waits for a digest.
     const mayRepeat = isFlush && !this.#routeReceiver.awaitsDigest(unanswered.slice(0, 1), this.steps[0]?.after ?? 0)
     const results: Promise<boolean>[] = []
     for (const step of this.steps) {
@@ -362,8 +354,8 @@ export class EscalatingGroup {
       const alerts = unanswered.filter((alert) => isDueAt(this.waits.progressOf(alert), step.id))
       const due = new Set(alerts.map(({ labels }) => labels.fingerprint))
       const delivery = this.#deliveryOf(step)
-      // The first line must get an alert before a step does. Check again here: another instance may have held the alert
-      // for a digest since `#reach`.
+      // The route's receiver must get an alert before a step does. Check again here: another instance may have held the
+      // alert for a digest since `#reach`.
       if (
         this.#routeReceiver.bypassDigest(
           alerts.filter((alert) => !delivery.has(alert)),
@@ -373,8 +365,8 @@ export class EscalatingGroup {
         this.group.flushNow()
         return [Promise.resolve(false)]
       }
-      // Between flushes, a step is notified of a change only if the first line already has the alerts. Otherwise, both
-      // wait for the next flush.
+      // Between flushes, a step is notified of a change only if the route's receiver already has the alerts. Otherwise,
+      // both wait for the next flush.
       if (isFlush || (delivery.differsFrom(due) && !this.#routeReceiver.lacks(alerts)))
         results.push(delivery.flush(step, due, { mayRepeat }))
       yield

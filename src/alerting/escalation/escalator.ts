@@ -1,4 +1,4 @@
-// Keeps an `EscalatingGroup` for each group that has steps, and schedules its review when its alerts, answers,
+// Keeps an `EscalatingGroup` for each group that has steps, and schedules its evaluation when its alerts, answers,
 // suppressions or records change.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
@@ -38,7 +38,7 @@ export class Escalator {
   readonly #watch: SuppressionWatch
   readonly #groups = new Map<Group, EscalatingGroup>()
   readonly #byId = new Map<string, EscalatingGroup>()
-  /** The alerts of the present batch that have begun to fire, have resolved, or expire earlier than they did. */
+  /** The alerts of the current batch that have begun to fire, have resolved, or expire earlier than they did. */
   readonly #changed: LabelSet[] = []
   /** Whether any route has steps. */
   #hasSteps = false
@@ -46,8 +46,8 @@ export class Escalator {
   constructor(options: EscalatorOptions) {
     const { bus, clock } = options
     const records = new EscalationRecords(options.records, (id, isReplicated) => {
-      // Delay the review by a second. Otherwise, instances with different configurations would overwrite each other's
-      // records in a tight loop.
+      // Delay the evaluation by a second. Otherwise, instances with different configurations would overwrite each
+      // other's records in a tight loop.
       if (isReplicated) this.#byId.get(id)?.wake(clock.now() + second)
       bus.emit({ type: 'escalations changed' })
     })
@@ -62,7 +62,7 @@ export class Escalator {
         const isResend =
           previous && isResolvedAt(previous, now) === isResolvedAt(alert, now) && previous.endsAt.at <= alert.endsAt.at
         if (!isResend) this.#changed.push(alert.labels)
-        // No review runs during the start delay, so an alert that resolves and fires again is noted here.
+        // No evaluation runs during the start delay, so an alert that resolves and fires again is noted here.
         if (now < options.startAt() && previous && isResolvedAt(previous, now) && !isResolvedAt(alert, now))
           for (const { waits } of this.groupsOf(alert.labels)) waits.bridgeDip(previous, alert, now)
       },
@@ -122,8 +122,8 @@ export class Escalator {
   /**
    * Pages the next step of each group of these alerts. The later steps are brought forward by the same amount of time.
    * Removes the acknowledgements of the escalated alerts, because a person who asks for help is no longer handling
-   * them. Unlike another removal, this does not page the first line again. Returns one request for each group that had
-   * a step left.
+   * them. Unlike another removal, this does not page the route's receiver again. Returns one request for each group
+   * that had a step left.
    */
   async escalateNow(alerts: readonly Alert[], requester: Requester): Promise<readonly StepRequest[]> {
     const { currentState, acknowledgements, scheduler } = this.#options

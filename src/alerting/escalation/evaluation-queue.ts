@@ -1,6 +1,6 @@
-// Runs the reviews of all groups one after the other, and lets their receivers take turns. They share one time budget,
-// because thousands may be due at once. Two reviews of the same group must not overlap, or alerts that are due together
-// would be sent in separate messages.
+// Runs the evaluations of all groups one after the other, and lets their receivers take turns. They share one time
+// budget, because thousands may be due at once. Two evaluations of the same group must not overlap, or alerts that are
+// due together would be sent in separate messages.
 
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import { FairQueue, type QueueKey } from '../../platform/event-loop/fair-queue.ts'
@@ -16,7 +16,7 @@ export class EvaluationQueue {
     this.#scheduler = scheduler
   }
 
-  /** Runs a generator after those that were added before it for the same party. Resolves with its return value. */
+  /** Runs a generator after those that were added before it for the same key. Resolves with its return value. */
   add<T>(steps: Generator<void, T, void>, queueKey?: QueueKey): Promise<T> {
     return new Promise((resolve, reject) => {
       this.#waiting.add((budget) => runWithinBudget(steps, budget).then(resolve, reject), queueKey)
@@ -27,7 +27,7 @@ export class EvaluationQueue {
   async #run(): Promise<void> {
     const budget = this.#scheduler.startJob()
     this.#isRunning = true
-    // The caller of `add` may be in the middle of a flush, which a review must not see.
+    // The caller of `add` may be in the middle of a flush, which an evaluation must not see.
     await undefined
     for (let evaluate = this.#waiting.take(); evaluate !== undefined; evaluate = this.#waiting.take()) {
       await evaluate(budget)

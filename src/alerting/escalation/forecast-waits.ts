@@ -31,9 +31,7 @@ interface ForecastWaitsOptions {
   readonly outlookAt: (at: Instant) => Outlook
 }
 
-/**
- * The most changes that one forecast plays. Without a limit, a recurring time interval would produce changes forever.
- */
+/** The most changes that one forecast simulates. A recurring time interval would produce changes forever. */
 const maxChanges = 120
 
 export class ForecastWaits {
@@ -51,10 +49,7 @@ export class ForecastWaits {
     this.#next = from
   }
 
-  /**
-   * Plays the waits up to `until`, and returns the first extra flush on the way. Undefined if no wait begins again by
-   * then.
-   */
+  /** Simulates the waits up to `until`, and returns the first extra flush. Undefined if no wait begins again. */
   nextNewWait(until: Instant): NewWait | undefined {
     while (this.#next <= until && Number.isFinite(this.#next) && this.#changes++ < maxChanges) {
       const at = this.#next
@@ -65,8 +60,8 @@ export class ForecastWaits {
   }
 
   /**
-   * Sets `nextStep` in a notification to the first line from the played wait. `nextStep` decides whether a rate limit
-   * may hold the notification.
+   * Sets `nextStep` in a notification to the route's receiver from the simulated wait. `nextStep` decides whether a
+   * rate limit may hold the notification.
    */
   withNextStep(notification: Notification): Notification {
     const { nextStep, now } = notification

@@ -26,16 +26,16 @@ export interface WaitSources
 
 /** What `observe` has found. */
 interface Findings {
-  /** Whether the wait of an alert has begun again. If so, the first line has to be notified at once. */
+  /** Whether the wait of an alert has begun again. If so, the route's receiver has to be notified at once. */
   readonly hasNewWait: boolean
   /**
-   * Whether the wait of an alert has begun again because the alert is no longer inhibited. The first line need not be
-   * notified at once, because such an alert often resolves soon after the alert that inhibited it.
+   * Whether the wait of an alert has begun again because the alert is no longer inhibited. The route's receiver need
+   * not be notified at once, because such an alert often resolves soon after the alert that inhibited it.
    */
   readonly hasEndedInhibition: boolean
   /**
    * The next time at which an alert or an acknowledgement expires. No event reports an expiry, so the caller has to
-   * schedule a review.
+   * schedule an evaluation.
    */
   readonly changesAt: Instant
 }
@@ -65,8 +65,8 @@ export class GroupWaits {
   get wait(): GroupWait {
     const stored = this.#sources.records.wait(this.id) ?? noWait
     if (this.#wait !== undefined) return stored.requestedAt > this.#wait.requestedAt ? stored : this.#wait
-    // A stored wait is continued only if one of the group's present alerts took part in it. Otherwise, the wait belongs
-    // to alerts that resolved during a downtime, and new alerts would escalate too early.
+    // db-1 has waited for 9 minutes when Tocsin stops, and resolves meanwhile. db-2, which begins after the restart,
+    // must not escalate a minute later. So a stored wait is continued only if a current alert took part in it.
     const isContinued = (alert: Alert): boolean => alert.startsAt.at <= stored.changedAt || !!this.#stored(alert)
     const isValid = runningSince(stored) === undefined || Iterator.from(this.#group.alerts).some(isContinued)
     return isValid ? stored : { ...stored, since: undefined }
@@ -90,8 +90,8 @@ export class GroupWaits {
     const { fingerprint } = alert.labels
     const own = this.#progress.get(fingerprint)
     if (own === undefined) return this.#group.isUnprocessed(fingerprint) ? undefined : this.#stored(alert)
-    // Another instance may have noticed first that the alert is no longer answered. Use its record then, so that the
-    // receivers are notified only once.
+    // An acknowledgement ends, and instance A notices first and pages again. B uses A's record, so it does not page
+    // too.
     const stored = own.answer && this.#stored(alert)
     return (stored?.renotify?.at ?? 0) > (own.renotify?.at ?? 0) ? stored : own
   }
@@ -107,7 +107,7 @@ export class GroupWaits {
 
   /**
    * Returns the time at which the alert started, or at which its wait last began again. Earlier messages do not count
-   * as a page for the present wait.
+   * as a page for the current wait.
    */
   unnotifiedSince(alert: Alert): Instant {
     return this.progressOf(alert)?.renotify?.at ?? alert.startsAt.at
@@ -162,7 +162,7 @@ export class GroupWaits {
   }
 
   /**
-   * Keeps the wait of an alert that has resolved and fired again within `group_interval`, while no review ran.
+   * Keeps the wait of an alert that has resolved and fired again within `group_interval`, while no evaluation ran.
    * @param resolved the previous, resolved version of `alert`
    */
   bridgeDip(resolved: Alert, alert: Alert, now: Instant): void {
@@ -200,7 +200,7 @@ export class GroupWaits {
 
   /**
    * Call this when the group stops. An empty group may still have the key from before its route was edited, but the
-   * next group with these labels gets the route's present key. Stores the wait under the present key, so that the next
+   * next group with these labels gets the route's current key. Stores the wait under the current key, so that the next
    * group can continue the wait.
    */
   passOn(): void {
@@ -233,9 +233,9 @@ export class GroupWaits {
   }
 
   /**
-   * Returns the wait with which the first review starts. If the stored wait is running but must not be continued (see
-   * `wait`), also stops it in the record. Otherwise, the next restart could continue the outdated wait, and page a step
-   * too early.
+   * Returns the wait with which the first evaluation starts. If the stored wait is running but must not be continued
+   * (see `wait`), also stops it in the record. Otherwise, the next restart could continue the outdated wait, and page a
+   * step too early.
    */
   #takeOverWait(): GroupWait {
     const { records } = this.#sources
@@ -254,7 +254,7 @@ export class GroupWaits {
     return alerts.map((alert) => {
       const { fingerprint } = alert.labels
       const known = this.progressOf(alert)
-      // The first line has not got an alert that awaits resends, so its wait must not begin.
+      // An alert that waits for its resend has not been sent to the route's receiver, so its wait must not begin.
       const isFlushed =
         flushed && !this.#group.isUnprocessed(fingerprint) && (known || !currentState.awaitsResend(alert))
       return {

@@ -1,15 +1,15 @@
-// Computes the new waits of a group and of its alerts at a review. Real reviews and forecasts both use these functions,
-// which are pure.
+// Computes the new waits of a group and of its alerts at an evaluation. Real evaluations and forecasts both use these
+// functions, which are pure.
 
 import { isResolvedAt } from '../../model/alert.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import { advance, type Observation, type Progress } from './progress.ts'
 import { advanceGroup, type GroupObservation, type GroupWait, runningSince } from './wait.ts'
 
-/** An alert as a review finds it. */
+/** An alert as an evaluation finds it. */
 export interface ObservedAlert extends Omit<Observation, keyof EvaluationContext> {
   readonly known: Progress | undefined
-  /** Whether the alert counted for the group's wait at the last review. */
+  /** Whether the alert counted for the group's wait at the last evaluation. */
   readonly wasWaiting: boolean
 }
 
@@ -26,7 +26,7 @@ export interface EvaluationPlan extends Tally {
   readonly wait: GroupWait
 }
 
-/** What the alerts that have been reviewed so far mean for the wait of their group. */
+/** What the alerts that have been evaluated so far mean for the wait of their group. */
 interface Tally extends Pick<GroupObservation, 'hasNewAnswer' | 'oldestSince'> {
   readonly hasUnanswered: boolean
   /** The last time at which any of these alerts counted for the group's wait. 0 if none did. */

@@ -31,7 +31,7 @@ interface ReachedStep {
   readonly since: Instant
 }
 
-/** The present state of an alert. */
+/** The current state of an alert. */
 export interface Observation {
   readonly alert: Alert
   readonly isSuppressed: boolean
@@ -48,9 +48,7 @@ export interface Observation {
   /** Whether the alert is inhibited. Forecasts leave this out, because they assume that no new inhibition begins. */
   readonly isInhibited?: () => boolean
   readonly now: Instant
-  /**
-   * A wait that has been paused for this long or longer starts again from zero. This is the route's `group_interval`.
-   */
+  /** A wait that has been paused for at least this long restarts. This is the route's `group_interval`. */
   readonly maxGap: Duration
 }
 
@@ -73,8 +71,8 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   if (progress.answer !== undefined) {
     if (isSuppressed) return suppressedAfterAnswer(progress, seen)
     const again = begunAgain(progress, { at: progress.pausedAt ?? now, reason: `${progress.answer} ended` }, now)
-    // Whoever passes an alert on knows that it still fires, so only those who do not have it yet are paged. That does
-    // not hold for a route that was muted at the time.
+    // The person who acknowledged `DiskFull` clicks "Escalate now", and need not be paged for it again. That does not
+    // hold for a route that was muted at the time, such as the next shift.
     const isPassedOn = progress.answer === 'acknowledgement' && seen.wasPassedOn && progress.pausedAt === undefined
     return isPassedOn ? { ...again, renotify: progress.renotify } : again
   }
@@ -85,22 +83,19 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   const longFrom = (progress.pausedAt ?? 0) + maxGap
   // The gap was short, but the alert had no wait before the gap. Its first wait can begin now.
   if (now < longFrom) return begin(seen)
-  // `renotify` is dated back by up to a minute. If another instance noticed the change a moment earlier and has sent
-  // its message, that message is then newer than `renotify`, and this instance does not repeat it.
+  // An inhibition ends at 10:00. Instance A notices at once and pages, and B notices at 10:00:05. B dates `renotify`
+  // back by up to a minute, so that A's message is newer, and B does not repeat it.
   const at = Math.max(now - minute, longFrom)
   return begunAgain(progress, { at, reason: 'suppression ended' }, now)
 }
 
-/** Whether the wait has begun again between two states of an alert. The first line is then notified at once. */
+/** Whether the wait has begun again between two states of an alert. The route's receiver is then notified at once. */
 export function hasBegunAgain(before: Progress | undefined, after: Progress | undefined): boolean {
   const reason = after?.renotify?.reason ?? 'new alerts added'
   return before !== undefined && reason !== 'new alerts added' && before.renotify !== after?.renotify
 }
 
-/**
- * Returns the `renotify` of a new alert. If the previous episode resolved while it was suppressed, the notification log
- * still lists the alert as firing. Without `renotify`, the new episode would then not be notified.
- */
+/** Returns the `renotify` of a new alert, which makes any message from before its start outdated. */
 export function renotifyOfNew({ startsAt, updatedAt }: Alert, now: Instant): Renotification {
   // If a client sends an end time but no start time, the start equals the end and may be in the future. Use the time of
   // the last update then.
@@ -156,7 +151,7 @@ export function outlastsDip(known: Progress, at: Instant, maxGap: Duration): boo
   return known.answer !== undefined || resumedSince(known, at, maxGap) !== undefined
 }
 
-/** Returns the progress of an alert's previous episode, marked as belonging to the present episode. */
+/** Returns the progress of an alert's previous episode, marked as belonging to the current episode. */
 export function carriedOver(known: Progress, { startsAt }: Alert, now: Instant): Progress {
   return { ...known, createdAt: now, alertStartsAt: startsAt.at }
 }

@@ -1,12 +1,11 @@
-// Makes sure that the first line, the receiver of the route, is notified before the escalation steps, even if its
-// message is slow or held for a digest.
+// Makes sure that the route's receiver is notified before the escalation steps, even if its message is slow or held.
 
 import type { Alert } from '../../model/alert.ts'
 import { maxHeadStart } from '../../model/longest-waits.ts'
 import type { Renotification } from '../../model/notification.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import { pause, withTimeout } from '../../platform/event-loop/clock.ts'
-import { type Accepted, awaitsFirstAttempt, firingMessage, hasOutage } from '../delivery/delivery-status.ts'
+import { type Accepted, awaitsFirstAttempt, firingMessage, hasCurrentEpisode } from '../delivery/delivery-status.ts'
 import type { Recipient } from '../delivery/retries/delivery-loops.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import type { EscalationSources } from './escalation-sources.ts'
@@ -26,8 +25,8 @@ export class RouteReceiver {
   }
 
   /**
-   * Resolves when the steps may be notified: the first line has accepted or refused its latest message, or the head
-   * start has run out.
+   * Resolves when the steps may be notified: the route's receiver has accepted or refused its latest message, or the
+   * head start has run out.
    */
   async headStart(): Promise<void> {
     const { clock, peerTimeout = 0 } = this.#sources
@@ -37,14 +36,14 @@ export class RouteReceiver {
       awaited = this.#headStart
       await withTimeout(deadline - clock.now(), this.#headStart, clock)
     }
-    // If it is another instance's turn to notify the first line, the steps wait until that instance has done so, or
-    // this instance has taken over.
+    // If it is another instance's turn to notify the route's receiver, the steps wait until that instance has done so,
+    // or this instance has taken over.
     while (clock.now() < deadline + peerTimeout && this.#targets().some(({ activity }) => activity?.awaitsFirstTurn))
       await pause(clock, second)
   }
 
   /**
-   * The `renotify` that sends the first line's held alerts at once. Set when a step becomes due while these alerts
+   * The `renotify` that sends the route receiver's held alerts at once. Set when a step becomes due while these alerts
    * still wait for a digest.
    */
   get bypass(): Renotification | undefined {
@@ -53,17 +52,17 @@ export class RouteReceiver {
 
   /**
    * Call this at each flush.
-   * @param delivered settles when the first line has accepted or refused the notification
+   * @param delivered settles when the route's receiver has accepted or refused the notification
    */
   flushed(delivered: Promise<unknown>): void {
-    // The steps do not wait for a first line that is failing.
+    // The steps do not wait for a receiver that is failing.
     if (!this.#targets().every(({ activity }) => activity?.nextAttempt))
       this.#waitFor(withTimeout(maxHeadStart, Promise.allSettled([delivered]), this.#sources.clock))
   }
 
   /**
    * Call this with the alerts that a step is about to get. Returns true if some are still held for a later digest to
-   * the first line. The caller must then flush the group, and `bypass` makes that flush send them at once. If the
+   * the route's receiver. The caller must then flush the group, and `bypass` makes that flush send them at once. If the
    * digest is already due, the steps only wait `maxHeadStart` for it. This is rare: a digest is due before the first
    * step, unless a reload, a downtime or "Escalate now" has changed the times.
    */
@@ -85,22 +84,25 @@ export class RouteReceiver {
   }
 
   /**
-   * Whether the first line still needs one of the alerts: no integration has got that alert since its wait began, and
-   * none has a message pending. An alert that is held for a digest, or was left out of a message, counts as got.
+   * Whether the route's receiver still needs one of the alerts: no integration has got that alert since its wait began,
+   * and none has a message pending. An alert that is held for a digest, or was left out of a message, counts as got.
    */
   lacks(alerts: readonly Alert[]): boolean {
     const targets = alerts.length === 0 ? [] : this.#targets()
     return alerts.some((alert) =>
       targets.every(({ activity, deliveryStatusOf }) => {
         const status = deliveryStatusOf(alert.labels)
-        return !activity?.latest && (!hasOutage(status) || (status.state === 'named' && this.#isStale(status, alert)))
+        return (
+          !activity?.latest &&
+          (!hasCurrentEpisode(status) || (status.state === 'named' && this.#isStale(status, alert)))
+        )
       }),
     )
   }
 
   /**
-   * Whether the first line has accepted none of the alerts since their waits began. False while a delivery is pending
-   * that has not failed yet.
+   * Whether the route's receiver has accepted none of the alerts since their waits began. False while a delivery is
+   * pending that has not failed yet.
    */
   hasMissed(alerts: readonly Alert[]): boolean {
     const hasNone = ({ activity, deliveryStatusOf }: Recipient): boolean =>

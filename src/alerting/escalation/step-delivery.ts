@@ -1,4 +1,4 @@
-// Sends the alerts of one group to the receiver of one step. To the pipeline, this is a group of its own, so the
+// Sends the alerts of one group to the receiver of one step. The step is flushed like a group of its own, so the
 // notification log, the turns of a cluster, fallbacks and rate limits apply as they always do.
 
 import { withoutMarkup, withoutMentions } from '../../model/acknowledgement.ts'
@@ -81,10 +81,7 @@ export class StepDelivery {
       void this.flush(step, this.#due.intersection(unanswered), { mayRepeat: false })
   }
 
-  /**
-   * Sends the step's alerts through the pipeline, which notifies the receiver if there is news. Resolves with true if
-   * nothing is left to deliver.
-   */
+  /** Flushes the step, which notifies its receiver of any change. Resolves with true if nothing is left to deliver. */
   async flush(step: Step, due: DueAlerts, { mayRepeat }: { readonly mayRepeat: boolean }): Promise<boolean> {
     this.#due = due
     this.#flushes++
@@ -105,7 +102,7 @@ export class StepDelivery {
   }
 
   /**
-   * Returns the notification with the due alerts, and with those whose resolution the receiver may be owed.
+   * Returns the notification with the due alerts, and with those that the receiver may have as firing.
    * @param more alerts that count as due, too
    */
   snapshot(step: Step, more: readonly Fingerprint[] = []): Notification {

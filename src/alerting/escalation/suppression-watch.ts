@@ -8,8 +8,8 @@ import type { SilenceStore } from '../silences/silence-store.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 
 /**
- * The shortest time between two checks. A check that finds a change causes a review of all escalating groups, which is
- * expensive.
+ * The shortest time between two checks. A check that finds a change causes an evaluation of all escalating groups,
+ * which is expensive.
  */
 const minPause: Duration = second
 

@@ -15,7 +15,7 @@ export interface Wait {
    * begin, or to begin again.
    */
   readonly since: Instant | undefined
-  /** The time at which the present pause began. Undefined if the wait is not paused. */
+  /** The time at which the current pause began. Undefined if the wait is not paused. */
   readonly pausedAt?: Instant | undefined
 }
 
@@ -52,11 +52,11 @@ export function resumedSince({ since, pausedAt }: Wait, now: Instant, maxGap: Du
   return now - pausedAt < maxGap ? since + (now - pausedAt) : undefined
 }
 
-/** What a review has found of all alerts of a group. */
+/** What an evaluation has found of all alerts of a group. */
 export interface GroupObservation {
   readonly now: Instant
   readonly maxGap: Duration
-  /** Whether a person has answered an alert since the last review. */
+  /** Whether a person has answered an alert since the last evaluation. */
   readonly hasNewAnswer: boolean
   /** The time since which the group has had no unanswered alert. Undefined if it has one now. */
   readonly gapFrom: Instant | undefined
@@ -65,8 +65,8 @@ export interface GroupObservation {
 }
 
 /**
- * Returns the wait of a group after a review, which is `known` itself if nothing has changed. After a new answer, the
- * group's wait becomes the longest wait among the alerts that are still unanswered.
+ * Returns the wait of a group after an evaluation, which is `known` itself if nothing has changed. After a new answer,
+ * the group's wait becomes the longest wait among the alerts that are still unanswered.
  */
 export function advanceGroup(known: GroupWait, seen: GroupObservation): GroupWait {
   const { now, maxGap, hasNewAnswer, gapFrom, oldestSince } = seen

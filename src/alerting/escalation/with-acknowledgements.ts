@@ -47,7 +47,7 @@ export function withAcknowledgements(
   }
 }
 
-/** The caller knows the alerts that were left out as its own objects, and not as the marked copies. */
+/** The caller compares `leftOut` with its own alerts by identity, so the marked copies are replaced by these. */
 function withOriginals(result: AttemptResult, alerts: readonly Alert[]): AttemptResult {
   const leftOut = new Set(result.leftOut?.map(({ labels }) => labels))
   return leftOut.size === 0 ? result : { ...result, leftOut: alerts.filter(({ labels }) => leftOut.has(labels)) }

@@ -76,11 +76,9 @@ export interface ExplainedTarget extends Target {
   readonly reason: NotificationReason | undefined
   /** Whether all firing alerts of the group are acknowledged at the explained time. */
   readonly isAcknowledged: boolean
-  /** The first message from now on that has the alert. Undefined if none is in sight, and for a fallback. */
+  /** The first message from now on that has the alert. Undefined if none is expected, and for a fallback. */
   readonly next: Forecast | undefined
-  /**
-   * The last of these messages up to the explained time, and the first one after it. Undefined if there are too many.
-   */
+  /** The last of these messages up to the explained time, and the first after it. Undefined if there are too many. */
   readonly around: { readonly last: Forecast | undefined; readonly next: Forecast | undefined } | undefined
 }
 
@@ -187,7 +185,7 @@ function explainDestinations(
 ): readonly ExplainedDestination[] {
   const { deliveries, acknowledgements, rotas, at } = sources
   const { notification: passed } = previewStages(snapshot, { at }, sources)
-  // Of a rota, the member counts that is on call at the explained time, or when it is first notified.
+  // For a rota, this explains the member who is on call at the explained time, or at the first notification.
   const addressedAt = Math.max(at, startsAt ?? at)
   const duty = rotas.dutyAt(snapshot.receiver, addressedAt)
   const forecaster = flushes && new Forecaster(snapshot, { ...flushes, duty }, sources)

@@ -1,6 +1,6 @@
-// Answers what comes next for an integration, if all alerts stay as they are. It plays the coming flushes with the
-// functions that decide about real ones, but only those at which something may have changed, because a silence may last
-// for thousands.
+// Predicts the next message to an integration, if all alerts stay as they are. It simulates the coming flushes with the
+// functions that decide about real ones. A silence may last for thousands of flushes, so it skips to the next time at
+// which something changes: a repeat is due, or a suppression, an acknowledgement or a shift ends.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
@@ -60,7 +60,7 @@ interface HeldAlert {
   readonly isListed: boolean
 }
 
-/** How many flushes are played. After that, nothing is in sight. */
+/** How many flushes are simulated at most. After that, the forecast is that nothing comes. */
 const maxFlushes = 120
 
 const never = Number.POSITIVE_INFINITY
@@ -128,7 +128,7 @@ export class Forecaster {
     ]
     for (let count = 0; count < maxFlushes; count++) {
       const { at, reasons } = waits?.nextNewWait(scheduled) ?? { at: scheduled, reasons: [] }
-      // Whether a step is reached again depends on people.
+      // The forecast ends with the member's shift. For a step, it also ends when the escalation restarts.
       if (at >= this.#dutyEndsAt || (isStep && reasons.length > 0)) return
       if (at < dutyStartsAt) continue
       if (last !== undefined && at >= dropAt) {
@@ -144,8 +144,8 @@ export class Forecaster {
       }
       if (update !== undefined) last = new LastNotification({ groupKey: notification.groupKey, at, ...update })
       hasResolved &&= isPostponed
-      // A repeat needs more than the repeat interval. If this flush has passed that time without one, something else
-      // must change first.
+      // A repeat is due just after `repeat_interval`. If that has passed without one, as for an acknowledged alert,
+      // only another change can cause a message.
       const repeatAt = (last?.repeatsFrom ?? never) + notification.repeatInterval + 1
       const freeAt = about === undefined ? 0 : this.#endOfSuppressions(about, at)
       scheduled = firstFlushFrom(
@@ -191,7 +191,7 @@ export class Forecaster {
     return alerts.flatMap((alert) => {
       const status = deliveryStatusOf(alert.labels)
       if (status.state !== 'held' || status.dueAt < now) return []
-      // A step that is due before the digest has the alert sent first.
+      // If a step is due before the digest, the held alert is sent to the route's receiver at that time.
       const step =
         path.step === undefined && awaitsFirstAttempt(status, this.#flushes.escalation?.waits.unnotifiedSince(alert))
           ? this.#flushAt(now, { hasResolved: true }).notification.nextStep

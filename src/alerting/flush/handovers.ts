@@ -1,5 +1,5 @@
-// Flushes groups at a handover, so that whoever comes on call is sent what fires at once. A handover is a change of the
-// member that is on call in a rota, or the beginning of a shift that is written as a route.
+// Flushes groups at a handover, so that whoever comes on call at 18:00 gets the firing alerts then, and not at the next
+// `group_interval`. A handover is a change of a rota's member, or the start of a shift that is written as a route.
 
 import type { EventBus } from '../../model/events/event-bus.ts'
 import { day, type Instant } from '../../model/time/instant.ts'
@@ -23,7 +23,7 @@ interface HandoversOptions {
 
 export class Handovers {
   readonly #options: HandoversOptions
-  /** What the last review has found. Undefined until the first configuration is in force, and after `stop`. */
+  /** What the last `check` has found. Undefined until the first configuration is loaded, and after `stop`. */
   #last: { readonly at: Instant; readonly onCall: ReadonlyMap<string, string> } | undefined
   #timer: Timer | undefined
 
@@ -80,7 +80,7 @@ export class Handovers {
 
   #startOfShift(route: Route, span: TimeSpan): Instant | undefined {
     const { timeIntervals } = this.#options.current().config
-    // After a long step of the clock, a shift that began earlier has been followed by a regular flush.
+    // If the clock jumps by a year, only the last day is searched. A regular flush has covered any earlier shift.
     const first = Math.max(span.first, span.last - route.groupInterval - day)
     return isShift(route, timeIntervals) ? startsOfShifts(route, timeIntervals, { ...span, first })[0] : undefined
   }

@@ -1,5 +1,4 @@
-// Finds the entries of the notification log that must not expire yet, although no repeat renews them. entry-expiry.ts has
-// the rule.
+// Finds the entries of the notification log that must not expire, although no repeated notification renews them.
 
 import { isResolvedAt } from '../../model/alert.ts'
 import { pathOfKey } from '../../model/delivery-path.ts'
@@ -9,23 +8,24 @@ import type { LogEntry } from '../notification-log/log-entry.ts'
 import type { FlushContext } from './flush-context.ts'
 
 /**
- * Whether an entry must last because its group still fires. An acknowledged alert is not repeated, and neither is one
- * with `repeat_interval: 1y` before its entry expires. Both would seem new without their entries.
+ * Whether an entry must be kept because its group still fires. `DiskFull` is sent at 10:00 and acknowledged, so it is
+ * not repeated. Without its entry, it would be sent as new after two repeat intervals. The same goes for
+ * `repeat_interval: 1y`, which is longer than the retention.
  */
 export function isStillNeeded(entry: LogEntry, context: FlushContext, now: Instant): boolean {
   const { generation, acknowledgements, retention } = context
   const path = pathOfKey(entry.groupKey)
   const hasLinks = generation.receivers.get(entry.receiver)?.some((integration) => integration.hasLinks) === true
   return generation.dispatcher.groupsWithKey(path.group).some(({ route, alerts }) => {
-    // An alert counts until the flush that reports its resolution. One that resolved earlier is left over from a
-    // downtime.
+    // A resolved alert counts for one more `group_interval`, in which a flush sends its resolution.
     const firing = Iterator.from(alerts).filter((alert) => !isResolvedAt(alert, now - route.groupInterval))
     const isForAll = outlastsRepeats({
       path,
       hasLinks,
       notifyResolvedWhenMuted: route.notifyResolvedWhenMuted,
     })
-    // A rota closes the incident of the receiver that it has replaced.
+    // If a reload has put a rota in place of the entry's receiver, `RetiredPaths` needs the entry to close its
+    // incident.
     const isReplaced = generation.config.rotas.has(route.receiver)
     const repeatsLate = route.repeatInterval + route.groupInterval >= retention
     return firing.some(

@@ -1,4 +1,4 @@
-// Finds the present state of alerts of which a waiting message has copies, and asks the stages about them.
+// Implements `CurrentState`: looks up the alerts of a waiting message again, and asks the stages about them.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { isFromOutbox } from '../../model/delivery-path.ts'
@@ -32,7 +32,7 @@ export function recheckAlerts(
       verdict: 'rerouted',
     }),
   )
-  // A resolution is still owed after its route is gone.
+  // A reload removes the route of `DiskFull` while its resolution waits in a digest. The resolution is still sent.
   const removedRoute: Route = { ...config.route, muteTimeIntervals: [], activeTimeIntervals: [] }
   const routed = rechecks.flatMap((recheck) => {
     const own = routesOf(recheck.alert, recheck.scope, sources)
@@ -83,7 +83,8 @@ function routesOf(
 
 function currentVersion(copy: Alert, { alerts, now }: Sources): Alert {
   const stored = alerts.find(copy.labels.fingerprint)
-  // The caller has read the clock a moment ago, and must find the alert resolved, too.
+  // The store has forgotten the alert, so it has resolved. It ends a second ago, because the caller's `now` may be
+  // older.
   if (stored === undefined) return isResolvedAt(copy, now) ? copy : { ...copy, endsAt: timestampOf(now - second) }
   const alert = isResolvedAt(stored, now) ? stored : { ...stored, endsAt: zeroTimestamp }
   return copy.marks === undefined ? alert : withMarks(alert, copy.marks)

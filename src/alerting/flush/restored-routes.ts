@@ -1,5 +1,5 @@
-// Remembers when a reload has brought back a route, or its `group_by`, as a rollback does. The notification log may
-// still list alerts of that route as firing, although they have resolved in the meantime.
+// Remembers when a reload has brought back a route or its `group_by`, as a rollback does. The notification log may be
+// outdated for such a route: see `RenotifyTriggers.routeRestoredAt`.
 
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'

@@ -1,7 +1,7 @@
-// Closes what was opened. A group may stop using a way on which an integration still has an open incident: a member
-// goes off call, or a reload changes a rota, a step or a fallback. That integration gets one resolved notification
-// under the old key, once the incident's alerts have resolved. It gets nothing before, because a message about some of
-// them would list the others as firing, and so page someone who has nothing to do.
+// Closes the incidents of receivers that a group no longer uses. `day-shift` is paged for `DiskFull` at 17:50, and goes
+// off call at 18:00. Its path is now *retired*, as after a reload that changes a rota, a step or a fallback. When
+// `DiskFull` resolves at 19:00, `day-shift` gets one resolved notification under its old key. It gets nothing while one
+// of its alerts fires, because the message would list that alert, and page someone who is off call.
 
 import type { Integration } from '../../integrations/integration.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
@@ -29,7 +29,7 @@ interface RetiredPathsOptions {
   readonly current: () => Generation
 }
 
-/** A group's notification as it would go to one receiver, on a way that may or may not be in use. */
+/** A group's notification for one destination, which may be retired, and the integrations there. */
 interface Incident {
   readonly notification: Notification
   readonly recipients: readonly Recipient[]
@@ -39,7 +39,7 @@ type Next = (rest: Notification) => Promise<boolean>
 
 export class RetiredPaths {
   readonly #options: RetiredPathsOptions
-  /** For each group, the handles under which it is delivered on former ways, by `idOf`. */
+  /** For each group, a `GroupHandle` for each retired destination, by `idOf`. */
   readonly #handles = new Map<GroupHandle, Map<string, { readonly groupKey: string }>>()
 
   constructor(options: RetiredPathsOptions) {
@@ -64,23 +64,20 @@ export class RetiredPaths {
     return Promise.all([next(rest), isDone]).then((each) => each.every(Boolean))
   }
 
-  /**
-   * For a forecast: returns the alerts of a rota's group that `close` would leave to the member that is on call at
-   * `at`.
-   */
+  /** For a forecast: returns a rota's notification as `sendResolutions` would pass it on at the time `at`. */
   leftToMember(snapshot: Notification, group: GroupHandle, at: Instant): Notification {
     if (!snapshot.alerts.some((alert) => isResolvedAt(alert, snapshot.now))) return snapshot
     const flushed = { ...snapshot, now: at }
     return { ...this.#withoutOthersResolutions(flushed, { all: this.#incidentsOf(flushed), group }), now: snapshot.now }
   }
 
-  /** Returns the integrations on the former ways of a group. */
+  /** Returns the integrations on the retired paths of a group. */
   recipientsOf(snapshot: Notification): readonly Recipient[] {
     const all = this.#incidentsOf(snapshot)
     return all.length === 0 ? [] : all.filter(this.#isRetiredIn(snapshot)).flatMap(({ recipients }) => recipients)
   }
 
-  /** Whether an integration on a former way is owed the resolution of one of the group's alerts. */
+  /** Whether an integration on a retired path still lacks the resolution of one of the group's alerts. */
   hasPendingResolution(snapshot: Notification): boolean {
     const recipients = this.recipientsOf(snapshot)
     return snapshot.alerts.some((alert) => isPendingAt(recipients, alert, snapshot))
@@ -97,9 +94,8 @@ export class RetiredPaths {
   }
 
   /**
-   * Returns where the group may have opened incidents: on detours and, if its route names a rota, at the receivers that
-   * the route has named before. As in Alertmanager, a plain receiver gets nothing after a reload has replaced it by
-   * another.
+   * Returns where the group may have incidents: on indirect paths and, if a reload has put a rota in place of a plain
+   * receiver, at that receiver. As in Alertmanager, a receiver that another plain one has replaced gets nothing.
    */
   #incidentsOf(snapshot: Notification): readonly Incident[] {
     const { notificationLog, deliveries, current } = this.#options
@@ -128,9 +124,10 @@ export class RetiredPaths {
   }
 
   /**
-   * Returns a test for the incidents that this group has to close. Routes with the same matchers share a key, so a way
-   * is in use if any of them uses it. A former way is left to the group of the receiver at which it begins, or of the
-   * rota that has replaced it, or else to the first group with the key.
+   * Returns a test for the incidents that are retired, and that this group has to close. Routes with the same matchers
+   * have groups with the same key, and only one of these may close an incident: the group whose receiver the path
+   * begins at. If a reload has removed that receiver, it is the group of the rota that has replaced it, or else the
+   * first group.
    */
   #isRetiredIn(snapshot: Notification): (incident: Incident) => boolean {
     const { config, dispatcher } = this.#options.current()
@@ -139,7 +136,8 @@ export class RetiredPaths {
     const matching = alert === undefined ? [] : matchRoutes(config.route, alert.labels)
     const own = matching.find(({ id }) => id === snapshot.routeId)
     const routes = new Set([...groups.map(({ route }) => route), ...matching.filter(({ key }) => key === own?.key)])
-    // A muted route sends no resolutions, so it leaves them to a route with the same receiver, such as the next shift.
+    // The day shift's route has escalated `DiskFull` at 17:50, and is muted from 18:00. It cannot send the step's
+    // resolution at 19:00, so the night shift's route with the same receiver does.
     const leavesToUs = (route: Route): boolean =>
       route.id !== snapshot.routeId &&
       route.receiver === snapshot.receiver &&
@@ -181,11 +179,12 @@ export class RetiredPaths {
   ): readonly (boolean | Promise<boolean>)[] {
     const { loops } = this.#options.deliveries
     const { path, groupKey, alerts, now } = notification
-    // An attempt under way may still open an incident, which the next flush closes.
+    // The page for `DiskFull` is still being sent when it resolves. The next flush must close that incident.
     const isOpening = loops
       .indirectAttemptsOf(path.group)
       .some((each) => each.groupKey === groupKey && firingIn(each).size > 0)
-    // Receivers with one key may have one incident between them, such as the members of a rota before version 0.5.
+    // Before version 0.5, the members of a rota had one key. They may share an incident, which stays open while any of
+    // them has a firing alert.
     const sharing = all.flatMap((other) => (other.notification.groupKey === groupKey ? other.recipients : []))
     const hasFiring = alerts.some((alert) => !isResolvedAt(alert, now) && isPendingAt(sharing, alert, notification))
     const sent = recipients.map((recipient) => {
@@ -200,14 +199,12 @@ export class RetiredPaths {
     return [!isOpening, ...sent]
   }
 
-  /**
-   * Returns the message with the resolutions that the stages let pass, marked as the earlier messages on its way were.
-   */
+  /** Returns a message with the unsuppressed resolutions, marked as the earlier messages on its path were. */
   #closingOf(notification: Notification): Notification {
     const { config, pipeline, dispatcher } = this.#options.current()
     const { path, routeId } = notification
     const route = dispatcher.groupsWithKey(path.group).find((each) => each.route.id === routeId)?.route ?? config.route
-    // The time intervals of the present route say nothing about a route that a reload has replaced.
+    // If a reload has replaced the incident's route, the new route's time intervals must not mute the resolution.
     const times =
       route.receiver === routeReceiverOf(notification) ? {} : { muteTimeIntervals: [], activeTimeIntervals: [] }
     const passed = pipeline.unsuppressed({ ...notification, ...times, receiver: namedReceiver(notification) })
@@ -219,15 +216,15 @@ export class RetiredPaths {
   }
 
   /**
-   * A group keeps resolved alerts for as long as any way needs them. Whoever comes on call meanwhile has never got
-   * them, and must not get their ends.
+   * `DiskFull` resolves at 17:59, and stays in its group because the day shift's service is down. The night shift,
+   * which comes on call at 18:00, never got the alert, and must not get its resolution.
    */
   #withoutOthersResolutions(
     flushed: Notification,
     { all, group }: { readonly all: readonly Incident[]; readonly group: GroupHandle },
   ): Notification {
     const own = this.#options.deliveries.rotaDelivery.recipientsOf(flushed, group)
-    // An attempt under way may have any of them as firing.
+    // If a message to the new member is being sent, it may have these alerts as firing, so they stay.
     if (own.some(({ activity }) => activity?.attempt !== undefined)) return flushed
     const others = all.flatMap(({ recipients }) => recipients)
     const isForOthers = (alert: Alert): boolean =>
@@ -243,7 +240,7 @@ export class RetiredPaths {
   }
 }
 
-/** Returns the receiver of the route on which a way begins. */
+/** Returns the receiver of the route at which a path begins. */
 function routeReceiverOf(destination: Destination): string {
   return destination.path.step?.from ?? namedReceiver(destination)
 }

@@ -1,4 +1,4 @@
-// How long an entry of the notification log lives. The functions are pure.
+// When an entry of the notification log expires. The functions are pure.
 //
 // As in Alertmanager (nflog/nflog.go, Log), an entry expires after two repeat intervals, because each repeat writes it
 // again. Some entries are needed without being repeated. These last for `--data.retention`, and are renewed while their

@@ -36,9 +36,7 @@ export interface Hold {
    * the time is not known.
    */
   readonly sentAt: Instant | undefined
-  /**
-   * Whether the digest has left out all firing alerts of the group. The message at `sentAt` is then still the last one.
-   */
+  /** Whether the digest has dropped all firing alerts of the group, so that the message at `sentAt` is the last. */
   readonly isDropped?: boolean
 }
 
@@ -99,9 +97,7 @@ export class LastNotification {
     return (this.hold?.isDropped ? this.hold.sentAt : undefined) ?? Math.min(this.at, this.receivedAt ?? this.at)
   }
 
-  /**
-   * Whether another instance of the cluster has sent the notification, and the name of that instance if it is known.
-   */
+  /** Whether another instance has sent the notification, and its name if that is known. */
   get sender(): { readonly isSentByOther: boolean; readonly sender?: string } {
     const { sender } = this.#entry
     if (this.receivedAt === undefined) return { isSentByOther: false }
@@ -143,17 +139,14 @@ export class LastNotification {
     return alerts.every(({ labels }) => this.#listed[status].has(this.#identify(labels)))
   }
 
-  /**
-   * Whether the entry lists an alert as firing, although a flush has since withheld its resolution. If the alert fires
-   * now, that is a new outage.
-   */
+  /** Whether an alert is listed as firing, but has resolved under a suppression since: see withheld-resolutions.ts. */
   resolvedWhileSuppressed(labels: LabelSet): boolean {
     const stillFiring = this.#subset('tocsinStillFiring')
     if (stillFiring === undefined || this.statusOf(labels) !== 'firing') return false
     return !stillFiring.has(labels.fingerprint) && !stillFiring.has(this.#identify(labels))
   }
 
-  /** Whether a flush has withheld a resolution since the notification. */
+  /** Whether `resolvedWhileSuppressed` is true of any alert. */
   get anyResolvedWhileSuppressed(): boolean {
     return this.#subset('tocsinStillFiring') !== undefined
   }
@@ -163,7 +156,7 @@ export class LastNotification {
     return this.has('firing') && this.#subset('tocsinStillFiring')?.size === 0
   }
 
-  /** Returns the data with which `resolvedWhileSuppressed` is true of all other alerts. Undefined if that is so already. */
+  /** Returns the data with which `resolvedWhileSuppressed` is true of all other alerts. Undefined if it already is. */
   dataIfOnlyFiring(firing: readonly LabelSet[]): DeliveryData | undefined {
     const kept = firing.filter((labels) => this.statusOf(labels) === 'firing' && !this.resolvedWhileSuppressed(labels))
     if (kept.length === (this.#subset('tocsinStillFiring') ?? this.#listed.firing).size) return undefined
@@ -171,7 +164,8 @@ export class LastNotification {
   }
 
   /**
-   * Returns the data with which `resolvedWhileSuppressed` is also true of these alerts. Undefined if that is so already.
+   * Returns the data with which `resolvedWhileSuppressed` is also true of these alerts. Undefined if that is so
+   * already.
    * @param others further alerts of the group. An entry of another instance lists hashes, which are replaced by their
    * fingerprints where possible, because version 0.6 knows only those.
    */
@@ -185,10 +179,7 @@ export class LastNotification {
     return { ...this.#entry.data, tocsinStillFiring: [...kept].join(' ') }
   }
 
-  /**
-   * The fingerprints of the firing alerts, if this instance has written the entry for a group. Other entries have
-   * hashes.
-   */
+  /** The fingerprints of the firing alerts. Empty if another server has written the entry, which then has hashes. */
   get ownFiring(): readonly string[] {
     return isImported(this.#entry) ? [] : this.#entry.firing
   }
@@ -215,31 +206,30 @@ export class LastNotification {
   }
 
   /**
-   * Whether this notification was made after the alert had resolved, so that the resolution is no news. A group still
-   * contains such an alert only because another integration has failed, or because this instance was away.
+   * Whether this notification was made after the alert had resolved, so that the resolution is already sent. Slack gets
+   * it at 10:00, but the mail fails, so the group keeps the alert. The flush at 10:05 must not send it to Slack again.
    */
   postdates({ labels, updatedAt, endsAt }: Alert): boolean {
     const { flushedAt, hold } = this
     const status = this.statusOf(labels) ?? this.#replaced?.statusOf(labels)
-    // An alert can expire after the flush without a change of `updatedAt`. Its resolution is then news, because it must
-    // close the group's incident. So is any resolution once a digest has reported all of them.
+    // The last notification was held, and the group's incident is open. A resolution must close that incident if the
+    // alert has timed out since the flush, which leaves `updatedAt` as it is, or if only a digest has reported it.
     if (hold?.hasIncident && (endsAt.at > flushedAt || !this.has('firing'))) return false
     return status === 'resolved' ? updatedAt.at <= flushedAt : status === undefined && updatedAt.at < flushedAt
   }
 
   /**
-   * Whether another instance wrote this entry without knowing that the alert had resolved. The replaced entry listed
-   * the alert as firing, and this entry does not list it at all, so the resolution is still owed.
+   * Whether another instance has dropped an alert from the entry without sending its resolution. A sends db-1 and db-2.
+   * db-1 resolves while B restarts, so B sends only db-2 and db-3. A must still send the resolution of db-1.
    */
   hasOverlooked(alert: Alert): boolean {
     return !!this.#replaced?.statusOf(alert.labels) && isResolvedAt(alert, this.at) && !this.statusOf(alert.labels)
   }
 
   /**
-   * Whether a resolution must be sent even if the integration's receipt does not show the alert as firing. There are
-   * two cases: another instance has overlooked the resolution, or the last notification was held and the group's own
-   * incident is still open. In the second case, the entry must list the alert as firing. If the entry lists no firing
-   * alert, any resolution serves to close the incident.
+   * Whether a resolution must be sent although the delivery status does not show the alert as firing: if
+   * `hasOverlooked`, or if the last notification was held and the group's incident is still open. In that case, the
+   * alert must be listed as firing, unless none is.
    */
   needsResolution(alert: Alert, now: Instant): boolean {
     if (this.hasOverlooked(alert)) return true
@@ -269,13 +259,14 @@ export class LastNotification {
     const { hold = { dueAt, hasIncident: this.has('firing'), sentAt: undefined } } = this
     const isUnsent = (identity: string): boolean => byIdentity.get(identity)?.isSent === false
     const isDropped = hold.sentAt !== undefined && !hold.isDropped && this.has('firing') && entry.firing.every(isUnsent)
-    // What the digest has sent as firing is the present outage.
+    // An alert that the digest has sent as firing no longer counts as resolved while suppressed.
     const sent = valid.filter(({ labels, isSent }) => isSent && firing.includes(this.#identify(labels)))
     const before = this.#subset('tocsinStillFiring')
     const stillFiring = before?.union(new Set(sent.map(({ labels }) => labels.fingerprint)))
     const isSame = `${firing} ${resolved}` === `${entry.firing} ${entry.resolved}` && stillFiring?.size === before?.size
     if (!isDropped && isSame) return undefined
-    // The corrected entry always gets a hold, because the hold makes `DeliveryStatuses` look for the alerts in the digest.
+    // The corrected entry always gets a hold, because the hold makes `DeliveryStatuses` look for the alerts in the
+    // digest.
     const data = withHold(entry.data, isDropped ? { ...hold, isDropped } : hold)
     return { firing, resolved, data: stillFiring ? { ...data, tocsinStillFiring: [...stillFiring].join(' ') } : data }
   }
@@ -322,8 +313,8 @@ export class LastNotification {
 
 /**
  * The fields of `data` that list some of the entry's alerts, by fingerprint: `tocsinIncluded` those that the message
- * really contained, `tocsinEnds` its resolutions, and `tocsinStillFiring` those whose outages are not over. An absent
- * field stands for all.
+ * really contained, `tocsinEnds` its resolutions, and `tocsinStillFiring` those that have not resolved while
+ * suppressed. An absent field stands for all.
  */
 type Subset = 'tocsinIncluded' | 'tocsinEnds' | 'tocsinStillFiring'
 

@@ -1,6 +1,5 @@
-// Records what each integration was last notified of for each group, in memory and on disk. The pipeline reads these
-// entries to decide whether a notification is due (notification-reason.ts). They prevent a notification from being
-// repeated early, even after a restart.
+// Records what each integration was last notified of for each group, in memory and on disk. The delivery compares each
+// notification with its entry (notification-reason.ts), so nothing is repeated early, even after a restart.
 
 import { type Destination, isIndirect, keyOf, pathOfKey } from '../../model/delivery-path.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
@@ -67,10 +66,7 @@ export class NotificationLog implements AsyncDisposable {
   readonly #retention: Duration
   readonly #member: string | undefined
   readonly #entries: WriteBehindTable<LogEntry>
-  /**
-   * The addresses of the entries whose ways pass a step, a rota or a fallback: by the key of the group, and by that of
-   * the entry.
-   */
+  /** The destinations of the entries on indirect paths: by the key of the group, and by that of the entry. */
   readonly #indirect = new Map<string, Map<string, Destination>>()
   readonly #mergeListeners: MergeListener[] = []
   #listener: (key: string) => void = () => undefined
@@ -116,25 +112,19 @@ export class NotificationLog implements AsyncDisposable {
     return entry && new LastNotification(entry)
   }
 
-  /**
-   * Returns where a group, a digest or a notice has been sent through a step, a rota or a fallback. An address comes
-   * once for each integration.
-   */
+  /** Returns the indirect destinations of a group, a digest or a notice, once for each integration. */
   indirectDestinationsOf(group: string): Iterable<Destination> {
     return this.#indirect.get(group)?.values() ?? []
   }
 
-  /**
-   * Whether an integration of a receiver has been sent a firing alert under this key, and not its end. Only for the key
-   * of a detour.
-   */
+  /** Whether an integration at a destination has an open incident. Only for an indirect path. */
   isOpen({ path, receiver }: Destination): boolean {
     const groupKey = keyOf(path)
     const entries = Array.from(this.#indirect.get(path.group)?.keys() ?? [], (key) => this.#entries.get(key))
     return entries.some((entry) => entry?.groupKey === groupKey && entry.receiver === receiver && mayBeOpen(entry))
   }
 
-  /** Returns the receivers that may have an open incident: on a detour, or on any way. */
+  /** Returns the receivers that may have an open incident: on an indirect path, or on any path. */
   openReceivers(on: 'indirect' | 'all paths'): ReadonlySet<string> {
     const keys = this.#indirect.values().flatMap((destinations) => destinations.keys())
     const entries = on === 'indirect' ? keys.map((key) => this.#entries.get(key)) : Iterator.from(this.entries())
@@ -211,7 +201,7 @@ export class NotificationLog implements AsyncDisposable {
     const now = this.#clock.now()
     for (const entry of received) {
       const known = this.#entries.get(entry.key)
-      // The sender has retained its copy, so whatever replaces this one must last as long.
+      // The sender has renewed the same entry. This copy must last as long, and so must whatever replaces it.
       if (known && entryVersion(known) === entryVersion(entry) && known.expiresAt < entry.expiresAt)
         this.#set({ ...known, expiresAt: entry.expiresAt })
     }

@@ -1,5 +1,5 @@
-// The route option `notify_resolved_when_muted`. Without it, an incident whose alerts resolve while they are suppressed
-// stays open, because no receiver is notified that they have resolved.
+// The route option `notify_resolved_when_muted`. `DiskFull` is paged at 10:00, silenced at 10:05, and resolves at
+// 10:30. Without the option, nothing is sent, and the incident stays open.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Notification } from '../../model/notification.ts'
@@ -11,12 +11,9 @@ export interface Resolution {
 }
 
 /**
- * Returns the alerts that the stages let pass, plus the suppressed alerts that have resolved. If the stages let no
- * alert pass and a suppressed alert is still firing, returns no alerts yet: a notification with only resolved alerts
- * would close the incident too early.
- *
- * @param open the alerts whose resolution is owed to an integration (`RotaDelivery.openAlerts`). All other suppressed
- * alerts are ignored.
+ * Returns the alerts that the stages let pass, plus the suppressed ones that have resolved. If db-1 resolves while db-2
+ * fires under the same silence, returns nothing yet: a message with only db-1 would close the incident of both.
+ * @param open the alerts that an integration has as firing. Other suppressed alerts are ignored.
  */
 export function addResolved(
   { alerts, now }: Notification,

@@ -1,5 +1,4 @@
-// The stages of the pipeline. Each stage decides which alerts of a notification are suppressed. `runStages` runs the
-// stages in order.
+// The stages of the pipeline. Each stage decides which alerts of a notification are suppressed. `runStages` runs them.
 
 import type { Alert } from '../../model/alert.ts'
 import type { StopReason } from '../../model/events/event.ts'
@@ -21,8 +20,9 @@ export interface Verdict {
 }
 
 /**
- * A stage of the pipeline. A stage has no side effects. It reads the notification, and queries the silences, the
- * inhibitor or the configuration.
+ * A stage has no side effects, because escalations, waiting messages and `explain` call it too. They pass only some of
+ * a group's alerts, or a single one, and may leave the group's key and labels empty. So a rule about the whole group
+ * must not count `notification.alerts`. It finds the group by `routeId` and an alert's labels.
  */
 export interface Stage {
   /** The reason that events give for the alerts that this stage stops. */
@@ -60,10 +60,7 @@ export function alertStage(
   }
 }
 
-/**
- * Creates a stage that stops either all alerts or none. `by` returns what suppresses the notification, or an empty
- * list.
- */
+/** Creates a stage that stops all alerts or none. `by` returns what suppresses them, or an empty list. */
 export function notificationStage(reason: StopReason, by: (notification: Notification) => readonly string[]): Stage {
   return {
     reason,

@@ -1,4 +1,5 @@
-// The four reasons for which a flush leaves alerts out, in Alertmanager's order.
+// The reasons for which a flush leaves alerts out, in Alertmanager's order. A suppressed alert does not escalate
+// either, and `explain` names the reason.
 
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Inhibitor } from '../inhibition/inhibitor.ts'

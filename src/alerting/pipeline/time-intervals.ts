@@ -31,8 +31,7 @@ export function mutedByTimes(route: TimedRoute, intervals: TimeIntervals, now: I
  * minute, or if the route has no known time intervals.
  */
 export function endOfMuting(route: TimedRoute, intervals: TimeIntervals, now: Instant): Instant | undefined {
-  // The history stores configurations without their overlay, so a route from the history may lack the intervals that
-  // muted it.
+  // A route from the history may lack its intervals, because the history does not store the overlay file.
   if (intervalsOf([route], intervals).length === 0) return undefined
   const next = (Math.floor(now / minute) + 1) * minute
   const { isActive, until } = activityOf(route, intervals, next)
@@ -97,10 +96,7 @@ export function inactiveBy(names: readonly string[], intervals: TimeIntervals, n
   return names.some((name) => holdsAt(name, intervals, now)) ? [] : names
 }
 
-/**
- * Returns the mute intervals that contain `now`. Follows Alertmanager's timeinterval/timeinterval.go
- * (Intervener.Mutes).
- */
+/** Returns the mute intervals that contain `now`. Follows Alertmanager's timeinterval.go (Intervener.Mutes). */
 export function mutedBy(names: readonly string[], intervals: TimeIntervals, now: Instant): readonly string[] {
   return names.filter((name) => holdsAt(name, intervals, now))
 }

@@ -78,7 +78,7 @@ export class RotaStore {
     this.#records.subscribe(({ value: override, previous }) => {
       this.#views.clear()
       this.#revise()
-      // An instance that joins a cluster receives the overrides of a whole year, which are no news.
+      // An instance that joins a cluster receives the overrides of a whole year, which must not be announced.
       if (override === undefined || override.endsAt < options.clock.now() - day) return
       const { removedBy } = override
       if (previous === undefined) options.bus.emit({ type: 'override changed', change: 'created', override })

@@ -19,10 +19,7 @@ export function routeIdentities(root: Route): ReadonlyMap<Route, string> {
   return identities
 }
 
-/**
- * Returns the number that distinguishes a route from earlier ones with the same key and receiver, such as ` (2)`. The
- * first has ''.
- */
+/** Returns the suffix, such as ` (2)`, that tells a route from earlier ones with the same key and receiver, or ''. */
 export function duplicateNumber(route: Route, groupName: string): string {
   const { length } = plainName(route)
   return groupName.slice(length, groupName.indexOf(':', length))

@@ -31,9 +31,7 @@ export interface Route extends ConfigOrigin {
   /** Whether receivers are notified that alerts have resolved even if the alerts are suppressed. */
   readonly notifyResolvedWhenMuted: boolean
   readonly escalate: readonly EscalationStep[]
-  /**
-   * The names of the time intervals that mute the route. Unlike most values, they are not inherited from the parent.
-   */
+  /** The names of the time intervals that mute the route. Unlike most values, they are not inherited. */
   readonly muteTimeIntervals: readonly string[]
   /** The names of the time intervals outside of which the route is muted. They are not inherited either. */
   readonly activeTimeIntervals: readonly string[]
@@ -152,10 +150,7 @@ export function matchRoutes(root: Route, labels: LabelSet): readonly Route[] {
   return found.length > 0 ? found : [root]
 }
 
-/**
- * Returns the labels of an alert's group: the labels that the route groups by, except those that the alert does not
- * have.
- */
+/** Returns the labels of an alert's group: those that the route groups by, as far as the alert has them. */
 export function groupLabelsFor(route: Route, labels: LabelSet): LabelSet {
   if (route.groupByAll) return labels
   return labels.only(route.groupBy)

@@ -21,10 +21,7 @@ export interface RouteTrace {
   readonly routes: readonly RouteTrace[]
 }
 
-/**
- * Returns how an alert with these labels passes through the tree. It is assigned to the routes that `matchRoutes`
- * returns.
- */
+/** Returns how an alert with these labels passes through the tree to the routes that `matchRoutes` returns. */
 export function traceRoutes(root: Route, labels: LabelSet): RouteTrace {
   return trace(root, { labels, assigned: new Set(matchRoutes(root, labels)) })
 }

@@ -22,9 +22,7 @@ export function withLatestExpiry(row: SilenceRow, previous: SilenceRow | undefin
   return latestExpiry > row.expiresAt ? { ...row, latestExpiry } : row
 }
 
-/**
- * Returns the row for a silence. The storage may delete the row when `retention` has passed since the silence expired.
- */
+/** Returns the row for a silence. The storage may delete it `retention` after the silence has expired. */
 export function silenceRow(silence: Silence, retention: Duration): SilenceRow {
   return {
     key: silence.id,

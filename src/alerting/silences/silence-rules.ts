@@ -66,9 +66,7 @@ export function validateMatchers({ matchers: inputs, mode }: MatchersInput): rea
   return matchers
 }
 
-/**
- * The job of worker threads that validate matchers with large expressions. Returns undefined if the matchers are valid.
- */
+/** The job of worker threads that validate matchers with large expressions. Returns undefined if they are valid. */
 export function validateLargeMatchers(input: MatchersInput): Refused | undefined {
   try {
     checkRegexpSize(input.matchers.filter(({ type }) => type.endsWith('~')).map(({ value }) => value))

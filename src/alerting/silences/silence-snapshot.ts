@@ -51,9 +51,7 @@ export interface SilenceVersion {
   readonly updatedAt: Timestamp
 }
 
-/**
- * Reads only the version of a silence, which is much cheaper than the whole. Undefined when the entry is no silence.
- */
+/** Reads only the version of a silence, which is much cheaper than the whole. Undefined if it is no silence. */
 export function silenceVersionIn(entry: ProtobufMessage): SilenceVersion | undefined {
   const found = silenceIn(entry)
   return found && { id: found.silence.text(1), updatedAt: timestampIn(found.silence.message(5)) }

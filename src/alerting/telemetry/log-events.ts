@@ -96,12 +96,12 @@ function logNotifications({ logger }: LogListenerOptions): Listeners {
     },
     'notification sent': ({ integration, notification, alerts, attempts, reason, problem }) => {
       const hasFailed = lastErrors.size > 0 && lastErrors.delete(keyOf(notification.groupKey, integration))
-      const isNews = hasFailed || attempts > 1
+      const isRecovery = hasFailed || attempts > 1
       if (problem !== undefined) {
         const fields = { ...integrationFields(integration), group: notification.groupKey, reason: problem.reason }
         logger.error('Notification sent only in part', { ...fields, err: problem.error })
       }
-      if (!isNews && !logger.isEnabled('debug')) return
+      if (!isRecovery && !logger.isEnabled('debug')) return
       const fields = {
         ...integrationFields(integration),
         group: notification.groupKey,
@@ -109,7 +109,7 @@ function logNotifications({ logger }: LogListenerOptions): Listeners {
         attempts,
         reason,
       }
-      logger.log(isNews ? 'info' : 'debug', 'Notification sent', fields)
+      logger.log(isRecovery ? 'info' : 'debug', 'Notification sent', fields)
     },
     'remainder sent': ({ integration, notification: { groupKey }, problem }) => {
       lastErrors.delete(keyOf(groupKey, integration))

@@ -12,7 +12,7 @@ const maxPause: Duration = 5 * minute
 /** A post that is accepted this soon after the first rejection may have been under way. */
 const maxRequestTime: Duration = 10 * second
 
-/** The next resend comes within half of an alert's validity. The extension is longer, so that they do not race. */
+/** The next resend comes within half of an alert's validity period. The extension must outlast that. */
 const shareOfValidity = 0.75
 
 export class RejectedPosts {
@@ -44,7 +44,8 @@ export class RejectedPosts {
     const [updatedAt, validity] = [alert.updatedAt.at, validityOf(alert)]
     const until = this.#lastAt + Math.min(shareOfValidity * validity, 2 * maxResendWait)
     const isAccepted = (this.#acceptedAt.get(originOf(alert)) ?? 0) > updatedAt + validity / 2
-    // The alert has got through during the rejections. These probably concern another client, and may go on for years.
+    // A client with a wrong password may be rejected for years. An alert that was accepted after those rejections began
+    // is probably not that client's, so it is extended by `maxUnconfirmedTime` at most.
     const isOverdue = updatedAt > this.#firstAt + maxRequestTime && until > updatedAt + validity + maxUnconfirmedTime
     return isFromRule(alert) && !isAccepted && !isOverdue ? until : 0
   }

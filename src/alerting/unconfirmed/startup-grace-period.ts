@@ -1,7 +1,7 @@
-// The first round of resends, for alerts of which this instance knows nothing: after a start without stored data, as
-// after an import, or if they have begun deep in a downtime. Prometheus sends each rule's alerts at a time of its own.
-// An old symptom may so arrive before the cause that has long inhibited it, and would be paged. The end of an old alert
-// may arrive before the others of its group, and would close their incident. Both wait until the round is complete.
+// The two minutes in which Prometheus resends its alerts to an instance that does not know them: after a start without
+// stored alerts, or a long downtime. Each rule is sent at a time of its own. `HighLatency` may arrive at 10:00:05, and
+// `HostDown`, which has inhibited it for hours, at 10:00:40. So an old alert that a rule may inhibit waits until the
+// period ends. So does the resolution of an old alert: see `mustPostponeResolutions`.
 
 import * as v from 'valibot'
 import { type Alert, isFromRule, isResolvedAt } from '../../model/alert.ts'
@@ -37,7 +37,7 @@ const storedStart = v.object({ from: storedInstant, firstRoundUntil: v.optional(
 export class StartupGracePeriod {
   readonly #options: GracePeriodOptions
   readonly #table: Table<StartRow>
-  /** An alert is old if it has begun in this time. */
+  /** The time in which this instance received nothing. An alert that has begun in it is *old*. */
   #gap: { readonly from: Instant; readonly to: Instant }
   #hasData: boolean
   /** When the first old alert has arrived. Prometheus may find this server only long after its start. */
@@ -60,7 +60,8 @@ export class StartupGracePeriod {
     this.#hasData = last !== undefined || from > 0
     // An alert that began just before a restart is an ordinary new one.
     this.#gap = { from, to: startedAt - (this.#hasData ? maxResendWait : 0) }
-    // Only the next start continues a round, so that resolutions do not wait forever in a process that keeps crashing.
+    // A restart during the period begins it again, but only once. In a crash loop, resolutions would otherwise wait
+    // forever.
     if (from > 0 && from < (last?.firstRoundUntil ?? 0)) this.#resolutionsWaitUntil = startedAt + maxResendWait
     this.#record()
     clock.onStep((by) => {
@@ -77,7 +78,7 @@ export class StartupGracePeriod {
     this.#beganAt = undefined
   }
 
-  /** Returns the end of an alert's wait, which may be over. Undefined if it has none. */
+  /** Returns until when an alert waits, which may be in the past. Undefined if it does not have to wait. */
   endFor(alert: Alert, now: Instant): Instant | undefined {
     const { alerts, startedAt, config } = this.#options
     const { startsAt, labels } = alert
@@ -93,7 +94,7 @@ export class StartupGracePeriod {
 
   #begin({ labels, updatedAt }: Alert): Instant {
     const { clock, alerts, notificationLog } = this.#options
-    // Other instances have heard through the gap, and have sent the causes too.
+    // The alert comes from an instance that was running meanwhile, and that has passed on the inhibiting alerts too.
     if (this.#hasData && alerts.isCopy(labels.fingerprint)) return 0
     const beganAt = Math.min(clock.now(), Math.max(updatedAt.at, this.#options.startedAt))
     if (this.#gap.from === 0 && notificationLog.openReceivers('all paths').size > 0) {

@@ -16,13 +16,13 @@ import type { Generation } from '../generation/generation.ts'
 import { RejectedPosts } from './rejected-posts.ts'
 import { type GracePeriodOptions, StartupGracePeriod } from './startup-grace-period.ts'
 
-/** What further restarts may add to the wait for a script's alert. It may be meant to time out. */
+/** How much further restarts may extend a script's alert in total. A script may post once, and rely on the timeout. */
 const maxScriptDelay: Duration = 3 * minute
 
-/** A flush that is late by less than this share of the time between two resends shows no downtime. */
+/** A restart counts as a downtime if a flush is late by more than this share of the time between two resends. */
 const toleratedLateness = 0.1
 
-/** A rejection extends an alert only if that adds this share of its wait, because each extension is written to disk. */
+/** A rejected post extends an alert only if that adds this share of its remaining time. It costs a disk write. */
 const minGain = 0.2
 
 /** How many alerts a rejection checks before other work gets its turn. */
@@ -34,7 +34,7 @@ export interface UnconfirmedAlertsOptions extends Omit<GracePeriodOptions, 'conf
   readonly bus: EventBus
   readonly scheduler: FairScheduler
   readonly alerts: AlertStore
-  /** The end of `--dispatch.start-delay`. It replaces the wait of a start. */
+  /** The end of `--dispatch.start-delay`. If the flag is set, alerts are extended until then instead. */
   readonly startAt: Instant
   readonly current: () => Pick<Generation, 'config' | 'dispatcher' | 'inhibitor'> | undefined
   /** Passes alerts with new ends to the inhibitor and the groups. */
@@ -48,7 +48,7 @@ export class UnconfirmedAlerts {
   readonly #rejections = new RejectedPosts()
   /** When alerts began or were confirmed while others were extended. The limit is the size of a large storm. */
   readonly #confirmedAt = new LruMap<Instant>(100_000)
-  /** Whether only unconfirmed alerts kept a group open at its last flush. */
+  /** Whether a group had no confirmed firing alert at its last flush. */
   readonly #isDormant = new WeakMap<Group, boolean>()
   /** Undefined before the start, and with a start delay. */
   #gracePeriod: StartupGracePeriod | undefined
@@ -81,7 +81,7 @@ export class UnconfirmedAlerts {
     for (const { alerts, timer, route } of groups) {
       const lastFlush = timer.flushes > 0 ? timer.nextFlush - route.groupInterval : 0
       for (const alert of alerts) {
-        // A script's alert waits only after a real downtime, in which a flush was missed.
+        // An alert from a script is extended only if the process was down long enough to miss a flush.
         const mayWait = isFromRule(alert) || alert.extension || lateness > toleratedLateness * resendPause(alert)
         if (mayWait && alert.endsAt.at > lastFlush) open.add(alert)
       }
@@ -109,8 +109,8 @@ export class UnconfirmedAlerts {
   }
 
   /**
-   * Returns until when an alert causes no notification unless it is resent, or 0. One whose resends are probably being
-   * rejected does not wait, because it most likely still fires. See also `StartupGracePeriod`.
+   * Returns until when an alert causes no notification unless it is resent, or 0. While its resends are probably being
+   * rejected, it most likely still fires, and does not wait. See also `StartupGracePeriod`.
    * @param at now, or for a forecast a later time
    */
   waitsUntil(copy: Alert, at: Instant): Instant {
@@ -124,14 +124,20 @@ export class UnconfirmedAlerts {
     return until + (at - now)
   }
 
-  /** Returns until when an alert with these labels is inhibited by a source that has long been unconfirmed. */
+  /**
+   * Returns until when a source that has long been unconfirmed inhibits an alert. After a reboot, `HostDown` is still
+   * unconfirmed when `HighLatency` is resent at 03:08. It inhibits that until 03:10, so that its own resend can arrive.
+   */
   inhibitedUntil({ fingerprint }: Alert['labels']): Instant {
     const target = this.#options.alerts.get(fingerprint)
     if (target?.extension && isUnconfirmed(target, this.#options.clock.now())) return never
     return (this.#confirmedAt.get(fingerprint) ?? 0) + maxResendWait
   }
 
-  /** Call this at each flush. Brings the next one forward to the end of a wait for a resend or an unconfirmed cause. */
+  /**
+   * Call this at each flush. If an alert waits for a resend, or an unconfirmed alert inhibits it, flushes the group
+   * again as soon as that wait ends, and not only after `group_interval`.
+   */
   scheduleEarlyFlush(group: Group, { alerts: flushed, now }: Notification): void {
     const { alerts, current } = this.#options
     let first = never
@@ -148,7 +154,10 @@ export class UnconfirmedAlerts {
     this.#isDormant.set(group, isDormant)
   }
 
-  /** A resend releases what was held back, and a new alert in a dormant group waits only as long as in a new group. */
+  /**
+   * The resend of an unconfirmed alert brings its group's flush forward. So does a new alert in a group with only
+   * unconfirmed ones: it waits for `group_wait`, as it would in a new group.
+   */
   #received(alert: Alert, previous: Alert | undefined, now: Instant): void {
     if (alert.extension) this.#extendedUntil = Math.max(this.#extendedUntil, alert.endsAt.at)
     if (now > this.#extendedUntil || isResolvedAt(alert, now) || isUnconfirmed(alert, now)) return
@@ -172,7 +181,7 @@ export class UnconfirmedAlerts {
     else this.#replace([...alerts.all()].flatMap((alert) => afterClockSetBack(alert, -by, clock.now()) ?? []))
   }
 
-  /** Call this when posts can arrive again after a time. A script's alert gets at most that time back. */
+  /** Call this when posts can arrive again after a downtime. A script's alert is extended by that downtime at most. */
   #resumed(alerts: Iterable<Alert>, downtime: Duration): void {
     const now = this.#options.clock.now()
     this.receivingSince = now
@@ -185,7 +194,7 @@ export class UnconfirmedAlerts {
     })
   }
 
-  /** Prometheus may reach only the instance that has passed these alerts on, and may have restarted with it. */
+  /** Extends the alerts that another instance has passed on. Prometheus may reach only that one, which may be down. */
   #extendCopies(candidates: Iterable<Alert>): void {
     const { alerts, clock } = this.#options
     const [since, now] = [this.receivingSince, clock.now()]
@@ -198,7 +207,7 @@ export class UnconfirmedAlerts {
     const now = this.#options.clock.now()
     const extended = [...candidates].flatMap((alert) => {
       const end = endOf(alert)
-      // The first time stays. Otherwise, a process that keeps crashing would let the alert inhibit others forever.
+      // A restart does not move this time. In a crash loop, the alert would otherwise inhibit others forever.
       const resendDueAt = alert.extension?.resendDueAt || Math.min(end, now + maxResendWait)
       return hasExpired(alert) && end > Math.max(now, alert.endsAt.at) ? withEnd(alert, end, { resendDueAt }) : []
     })

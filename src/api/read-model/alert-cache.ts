@@ -83,9 +83,7 @@ export class AlertCache implements Disposable {
     return this.#chunks.all
   }
 
-  /**
-   * Returns at least the chunks that contain matching alerts. These chunks may also contain alerts that do not match.
-   */
+  /** Returns at least the chunks that contain matching alerts. They may also contain alerts that do not match. */
   async chunksWith(matchers: readonly Matcher[], budget: TimeBudget): Promise<readonly AlertChunk[]> {
     const candidates = await this.#labelIndex.candidates(matchers, budget)
     if (candidates === undefined) return this.chunks

@@ -14,9 +14,7 @@ const maxCachedValues = 256
 /** The maximum number of generator URLs whose JSON is cached. Clients can send any number of new ones. */
 const maxCachedURLs = 1000
 
-/**
- * The maximum number of FieldCaches. Each takes hundreds of bytes, and clients can invent any number of label names.
- */
+/** The limit for FieldCaches. Each takes hundreds of bytes, and clients can invent any number of label names. */
 const maxCachedFields = 10_000
 
 /** Label sets with more labels than this are not cached. A single one would take up much of the caches. */
@@ -29,9 +27,7 @@ const bufferSize = 65_536
 interface FieldCache {
   /** The name as JSON, with the punctuation before and after it. */
   readonly prefix: string
-  /**
-   * Maps each value to the JSON of the name and the value. Undefined if there are more than `maxCachedValues` values.
-   */
+  /** Maps each value to the JSON of the name and the value. Undefined above `maxCachedValues` values. */
   values: Map<string, string> | undefined
 }
 

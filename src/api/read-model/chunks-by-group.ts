@@ -34,9 +34,7 @@ export class ChunksByGroup {
     this.#alerts = alerts
   }
 
-  /**
-   * Returns the groups sorted by labels, then by receiver. Behaves like Groups in Alertmanager's dispatch/dispatch.go.
-   */
+  /** Returns the groups sorted by labels, then by receiver. Follows Groups in Alertmanager's dispatch/dispatch.go. */
   async sort(groups: readonly GroupView[], budget: TimeBudget): Promise<readonly ListedGroup[]> {
     const open = new Map<object, GroupView>()
     for (const group of groups) {

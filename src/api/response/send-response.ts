@@ -27,9 +27,7 @@ export function claimResponse(reply: FastifyReply, responder: 'handler' | 'timeo
   return true
 }
 
-/**
- * True when the client no longer waits for the response, because it has disconnected or has received a timeout error.
- */
+/** True if the client no longer waits for the response: it has disconnected, or has got a timeout error. */
 export function isAborted(reply: FastifyReply): boolean {
   return reply.raw.destroyed || reply.responder === 'timeout'
 }

@@ -172,9 +172,7 @@ function commonHead(deps: ApiDeps, { now, cursor }: { readonly now: Instant; rea
   return withDeprecatedFields('Groups', { now: isoTime(now), cursor, activeSilences: deps.silences.count('active') })
 }
 
-/**
- * Returns when the last alert in the store ends or has ended; undefined when the store has already deleted all alerts.
- */
+/** Returns when the last alert in the store ends or has ended. Undefined if the store has deleted all alerts. */
 function lastEnd({ alerts }: ApiDeps): Instant | undefined {
   let latest: Instant | undefined
   for (const { endsAt } of alerts.all()) if (latest === undefined || endsAt.at > latest) latest = endsAt.at

@@ -74,7 +74,7 @@ export const WireGroup = w.component('Group', 'An alert group with at least one 
   nextFlush: w.about(w.time, 'When the group is flushed next.'),
   nextNotification: w.optional(
     w.time,
-    'When the receiver is notified next if no alert changes: at a retry, with a digest, or at the first flush that has news or a repeat, also after a silence or an acknowledgement has ended. Absent if none is in sight. Also absent for a group of more than 1,000 alerts, and in a response with more than 5,000 that is not a window.',
+    'When the receiver is notified next if no alert changes: at a retry, with a digest, or at the first flush that has a change or a repeat, also after a silence or an acknowledgement has ended. Absent if none is in sight. Also absent for a group of more than 1,000 alerts, and in a response with more than 5,000 that is not a window.',
   ),
   counts: WireGroupCounts,
   alerts: w.about(w.list(w.text), "The fingerprints of the group's alerts, without the alerts that have ended."),

@@ -13,9 +13,7 @@ import { nameFileFlags } from '../name-file-flags.ts'
 import type { Options } from '../options.ts'
 import { type SharedFlags, sharedFlags } from './shared-flags.ts'
 
-/**
- * The standard streams, the environment, and the function that runs the server. Tests pass their own implementation.
- */
+/** The standard streams, the environment, and the function that runs the server. Tests pass their own. */
 export interface CliIo {
   /** Writes text without adding a newline. */
   stdout(text: string): void

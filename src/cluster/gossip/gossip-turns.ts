@@ -4,8 +4,8 @@
 // - The members have an order for each notification. The first one attempts at once. The others wait until the
 //   notification log says that the receiver was notified.
 // - A member reports each attempt when it begins and for as long as it takes, and the others keep waiting.
-// - A member that hears of no attempt requests the turn. The first one grants it unless it is attempting: its group may
-//   be flushed later, or it may be shutting down.
+// - A member that learns of no attempt requests the turn. The first one grants it unless it is attempting: its group
+//   may be flushed later, or it may be shutting down.
 // - After a failure, it is the turn of the next member, as soon as the pause before the retry has passed. A receiver
 //   that only one member can reach is therefore still notified, and all members together make only as many attempts as
 //   a single instance would.
@@ -44,9 +44,7 @@ export interface GossipTurnsOptions {
    * Not needed if all members report them.
    */
   readonly refreshLog?: () => Promise<void>
-  /**
-   * Returns the version of an entry in the notification log, which grows with each notification. 0 if there is none.
-   */
+  /** Returns the version of a log entry, which grows with each notification. 0 if there is none. */
   readonly logVersion: (key: string) => number
   /** Sends an entry of the notification log to the other members again. */
   readonly resendEntry: (key: string) => void

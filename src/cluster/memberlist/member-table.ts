@@ -277,9 +277,7 @@ export class MemberTable {
     this.#suspicions.set(name, { startedAt, shortest, longest, wanted, accusers: new Set([from]), timer })
   }
 
-  /**
-   * Adds an accuser to a suspicion. Returns true if the accusation is new and should be passed on to the other members.
-   */
+  /** Adds an accuser to a suspicion. Returns true if the accusation is new, and should be passed on. */
   #confirm(name: string, suspicion: Suspicion, from: string): boolean {
     const { accusers, wanted, shortest, longest, startedAt } = suspicion
     if (accusers.size > wanted || accusers.has(from)) return false

@@ -21,9 +21,7 @@ export interface TransportHandlers {
   readonly onPacket: (packet: Buffer, from: MemberAddress) => void
   /** Called with each connection that another member opens. The function must close the connection when it is done. */
   readonly onConnection: (socket: Duplex, from: MemberAddress) => void
-  /**
-   * Called when a connection is refused, for example because of its certificate, or when what it carries is invalid.
-   */
+  /** Called when a connection is refused, such as for its certificate, or when what it carries is invalid. */
   readonly onInvalid?: (from: MemberAddress, error: unknown) => void
   /** Called when a packet could not be sent. Only with TLS: UDP does not report that. */
   readonly onPacketLost?: () => void

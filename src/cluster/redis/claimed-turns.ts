@@ -49,9 +49,7 @@ export interface ClaimedTurnsOptions {
   readonly onFailure: (error: unknown) => void
 }
 
-/**
- * How often a member that waits tries to claim the attempt. It also tries when the pause after a failure has elapsed.
- */
+/** How often a member that waits tries to claim the attempt. It also tries after a failure's pause. */
 const claimInterval: Duration = second
 
 /**
@@ -102,9 +100,7 @@ export class ClaimedTurns implements Turns {
   readonly #underWay = new Set<string>()
   #prolonging: Timer | undefined
   #claimingAgain: Timer | undefined
-  /**
-   * The claims that are to be released, each with the pause until the next attempt, or with undefined after a success.
-   */
+  /** The claims to release, each with the pause until the next attempt, or with undefined after a success. */
   readonly #released = new Map<string, Duration | undefined>()
   #isReleasing = false
   #pausesEndedAt: Instant = 0

@@ -50,9 +50,7 @@ export interface StreamEntry {
 export interface RedisConnection {
   /** Runs a Lua script. It receives the keys as `KEYS`, and the values as `ARGV`. */
   run(script: string, keys: readonly string[], values: readonly (string | number | Uint8Array)[]): Promise<Reply>
-  /**
-   * Returns the entries after the one with the id `after`. If there are none, waits for the next one for some seconds.
-   */
+  /** Returns the entries after the one with the id `after`. If there are none, waits some seconds for one. */
   readStream(key: string, after: string): Promise<readonly StreamEntry[]>
   close(): void
 }

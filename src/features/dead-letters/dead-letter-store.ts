@@ -97,7 +97,7 @@ export class DeadLetterStore implements Disposable {
   }
 
   /**
-   * Sends the present state of a dead letter's alerts, with the current configuration. Resolves with the reason if
+   * Sends the current state of a dead letter's alerts, with the current configuration. Resolves with the reason if
    * nothing was sent.
    */
   async resend(letter: DeadLetter, author: string | undefined): Promise<string | undefined> {
@@ -160,7 +160,7 @@ export class DeadLetterStore implements Disposable {
   }
 
   /**
-   * The integration has accepted a later notification of the group. Only the alerts that it has still not heard of
+   * The integration has accepted a later notification of the group. Only the alerts that it has still not received
    * remain.
    */
   #learnt(letter: DeadLetter, rest: DeadLetter | undefined): void {

@@ -3,7 +3,7 @@
 
 import { hash } from 'node:crypto'
 import type { DeliveryChain } from '../../alerting/delivery/delivery-chain.ts'
-import { hasOutage } from '../../alerting/delivery/delivery-status.ts'
+import { hasCurrentEpisode } from '../../alerting/delivery/delivery-status.ts'
 import { episodeStarts } from '../../alerting/delivery/fallbacks/new-episodes.ts'
 import { entryKey } from '../../alerting/notification-log/log-entry.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
@@ -20,9 +20,7 @@ export const maxDeadLetters = 500
 /** What dead letters ask of the deliveries. */
 export type LetterSources = Pick<DeliveryChain, 'currentState' | 'fallbacks' | 'statuses' | 'loops' | 'redeliver'>
 
-/**
- * How many characters the labels, annotations and links in one dead letter may have. All instances keep it in memory.
- */
+/** How many characters the labels, annotations and links in one dead letter may have. It is kept in memory. */
 const maxAlertsSize = 65_536
 
 /** What the times and the field names of an alert take, approximately. */
@@ -37,7 +35,7 @@ export interface DeadLetter {
   /** The number of alerts that the notification had. */
   readonly alertCount: number
   /**
-   * The fingerprints of the alerts that the integration has never heard of. Absent in the records of earlier versions
+   * The fingerprints of the alerts that the integration has never received. Absent in the records of earlier versions
    * of Tocsin.
    */
   readonly owed?: readonly string[]
@@ -79,7 +77,7 @@ export function owesAlerts({ path }: Notification): boolean {
   return !isFromOutbox(path) && path.fallbacks.length === 0
 }
 
-/** Returns the alerts of a dead letter that its integration has never heard of. */
+/** Returns the alerts of a dead letter that its integration has never received. */
 function owedAlerts({ notification, owed }: DeadLetter): readonly Alert[] {
   const fingerprints = new Set(owed)
   return notification.alerts.filter(({ labels }) => fingerprints.has(labels.fingerprint))
@@ -105,8 +103,11 @@ export function missingAlerts(
     const own = deliveryStatusOf(alert.labels)
     const isAtFallback = atFallbacks
       .map((target) => target.deliveryStatusOf(alert.labels))
-      .some((each) => each.state !== 'none' && hasOutage(each) && (each.at === undefined || each.at >= startOf(alert)))
-    if (hasOutage(own) || isAtFallback) return false
+      .some(
+        (each) =>
+          each.state !== 'none' && hasCurrentEpisode(each) && (each.at === undefined || each.at >= startOf(alert)),
+      )
+    if (hasCurrentEpisode(own) || isAtFallback) return false
     return since === undefined ? !isResolvedAt(alert, notification.now) : own.state === 'none' || (own.at ?? 0) < since
   })
 }

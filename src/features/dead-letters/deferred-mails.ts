@@ -48,7 +48,7 @@ interface WaitingMail extends Row {
 export class DeferredMails {
   readonly #options: DeferredMailsOptions
   readonly #table: Table<WaitingMail>
-  /** Each mail, with what ends its present wait or delivery. */
+  /** Each mail, with what ends its current wait or delivery. */
   readonly #waiting = new Map<string, { readonly mail: WaitingMail; timer: Timer }>()
   #isRunning = false
 

@@ -1,4 +1,4 @@
-// Watches the alerts that an integration has not heard of because it fails or hangs. Their group keeps trying, but
+// Watches the alerts that an integration has not received because it fails or hangs. Their group keeps trying, but
 // forgets them when they resolve. They then become a dead letter. The records outlast a restart, during which the
 // alerts may resolve as well.
 

@@ -68,7 +68,7 @@ function* nextStep(alerts: readonly Alert[], { coordinator }: Visit) {
 }
 
 /**
- * Returns when each receiver last got one of the alerts: with the link, or on any of their present routes. 0 if the
+ * Returns when each receiver last got one of the alerts: with the link, or on any of their current routes. 0 if the
  * time is not known.
  */
 function* lastNotified({ firing, messages }: LinkedAlerts, { coordinator, now }: Visit) {

@@ -1,4 +1,4 @@
-// What the explanations of the past and of the present have in common: their sources, their question and their result.
+// What the explanations of the past and of the current have in common: their sources, their question and their result.
 
 import type { AlertExplanation } from '../../alerting/explain/explain-alert.ts'
 import type { ApiDeps } from '../../api/api-deps.ts'

@@ -1,5 +1,5 @@
 // What becomes of an alert at each integration, now or at a later time. The facts are those by which the server
-// decides: the receipts, the delivery loops and the forecast.
+// decides: the delivery statuses, the delivery loops and the forecast.
 
 import type { Accepted } from '../../alerting/delivery/delivery-status.ts'
 import type { ExplainedDestination, ExplainedGroup, ExplainedTarget } from '../../alerting/explain/explain-alert.ts'
@@ -148,8 +148,8 @@ function stepProgress(context: LiveContext, row: Row): Progress | undefined {
 }
 
 /**
- * A step that has the alert already, from a message about others, has no news when it is due. Nor has one whose message
- * had no room for it.
+ * A step that has the alert already, from a message about others, gets nothing when it is due. Nor has one whose
+ * message had no room for it.
  */
 function isAwaited({ dueAt, status: { state }, next }: Row): boolean {
   return dueAt !== undefined && (state === 'none' || state === 'held' || next?.at === dueAt || next?.by === 'digest')

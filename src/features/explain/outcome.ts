@@ -23,7 +23,7 @@ export function isSameTarget(one: Outcome, other: Outcome): boolean {
   )
 }
 
-/** Whether the integration has heard of the alert. */
+/** Whether the integration has received the alert. */
 export function hasReceived({ state, notifiedAt }: Outcome): boolean {
   return notifiedAt !== undefined || state === 'end notified'
 }

@@ -29,7 +29,7 @@ interface Circumstances {
 
 /**
  * Returns the rows of the routed receivers, and then those of fallbacks, of escalation steps, and of receivers that
- * have heard of the alert by an earlier route.
+ * have received the alert by an earlier route.
  * @param groups undefined if the configuration of that time is not known
  */
 export function recordedOutcomes(
@@ -103,7 +103,7 @@ export function recordedOutcomes(
   ]
 }
 
-/** Returns the row of an integration that has heard of the alert, and to which no route leads it any more. */
+/** Returns the row of an integration that has received the alert, and to which no route leads it any more. */
 export function asRerouted({ receiver, integration, state, at, notifiedAt, sender }: Outcome): Outcome {
   const received = state === 'end notified' ? { state, at } : { state: 'notified' as const, at: notifiedAt }
   return {

@@ -75,7 +75,7 @@ function sinceNotification(decisions: readonly Decision[], notified: Decision, e
 
 function withoutNotification(decisions: readonly Decision[], episode: Episode): RecordedProgress {
   const { at, end, completeUntil, hasArrivedEnded } = episode
-  // What has happened to the end of an alert is no cause of anything while the integration has not heard of the alert.
+  // What has happened to the end of an alert is no cause of anything while the integration has not received the alert.
   const causes = decisions.filter(({ isEnd, kind }) => !isEnd || kind === 'notification held')
   const last = causes.findLast(({ kind }) => kind !== 'notification unnecessary')
   const isOfDigest = last?.kind === 'notification held' || isDigestKey(last?.groupKey)
@@ -87,7 +87,7 @@ function withoutNotification(decisions: readonly Decision[], episode: Episode): 
     last?.kind === 'attempt unanswered' ? openAttempt([last], episode) : last && obstacleIn(last, episode)
   const isDropped = obstacle?.state === 'failing' && end !== undefined && decisions.at(-1) !== last && !isOfDigest
   if (obstacle !== undefined && !isDropped) return obstacle
-  // Nothing more is sent once a flush has found that the end is no news.
+  // Nothing more is sent once a flush has found that the resolution is already sent.
   const closing = decisions.find(
     ({ isEnd, kind }) => isEnd && ['notification unnecessary', 'alerts suppressed'].includes(kind),
   )

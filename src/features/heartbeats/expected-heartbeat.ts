@@ -16,9 +16,7 @@ import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import { StorageError } from '../../platform/storage/storage-error.ts'
 
-/**
- * No heartbeat could arrive while the server was down. Prometheus resends its alerts within this time after the start.
- */
+/** No heartbeat could arrive while the server was down. Prometheus resends within this time after the start. */
 const startGracePeriod: Duration = 2 * minute
 
 const minCheckInterval: Duration = second

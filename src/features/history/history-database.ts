@@ -41,9 +41,7 @@ export class NewerHistoryError extends Error {
   override readonly name = 'NewerHistoryError'
 }
 
-/**
- * How long the text of a block gets, in characters. Larger blocks are hardly smaller on disk, and take longer to read.
- */
+/** The length of a block, in characters. Larger blocks are hardly smaller on disk, and take longer to read. */
 const payloadBlockLength = 65_536
 
 /**
@@ -391,9 +389,7 @@ function wordsOf({ names, values }: TextPairs): string {
   return names.reduce((text, name, i) => `${text}${name}\n${values[i]}\n`, '')
 }
 
-/**
- * Returns the text by which the full-text search finds an entry. The labels of its alerts have an index of their own.
- */
+/** Returns the text by which the full-text search finds an entry. The labels of its alerts have their own index. */
 function searchableText(receiver: string | undefined, details: WireHistoryDetails = {}): string {
   const { annotations = {}, error, comment, createdBy, author, matchers = [], silence, schedule, by = [] } = details
   const texts = [receiver, ...Object.values(annotations), error, comment, createdBy, ...matchers, silence, ...by]

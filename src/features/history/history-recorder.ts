@@ -344,9 +344,7 @@ export class HistoryRecorder implements AsyncDisposable {
     })
   }
 
-  /**
-   * Records a failed attempt that is retried. Other entries record that a notification was sent, or has finally failed.
-   */
+  /** Records a failed attempt that is retried. Other entries record the success, or the final failure. */
   #attempted({ integration, groupKey, alerts, attempt, error, retry, took }: EventOf<'notification attempted'>): void {
     if (error === undefined || retry !== true) return
     this.#recordRepeatable({

@@ -32,7 +32,7 @@ export function recordReceivedNotifications(queue: Pick<HistoryQueue, 'add'>, so
     const deliveryStatusOf = sources.coordinator.deliveries.statuses.of(groupKey, integration)
     const received = candidatesFor(last, sources).flatMap((labels) => {
       const status = deliveryStatusOf(labels)
-      // Other receipts are about earlier messages, or about the digest.
+      // Other delivery statuses are about earlier messages, or about the digest.
       return status.state !== 'none' && status.at === at ? { fingerprint: labels.fingerprint, ...status } : []
     })
     for (const [state, own] of Map.groupBy(received, (each) => each.state)) {

@@ -44,9 +44,7 @@ export class ManualClock implements Clock {
     return this.#entries.length
   }
 
-  /**
-   * Moves time forward by `span`, and runs the timers that become due. Promises settle before, between and after them.
-   */
+  /** Moves time forward by `span`, and runs the timers that become due. Promises settle around each of them. */
   async advance(span: Duration): Promise<void> {
     await this.advanceTo(this.#now + span)
   }

@@ -41,9 +41,7 @@ export class Tracing {
     await previous?.close()
   }
 
-  /**
-   * Calls `handle` in the context of a new span. Returns a function that ends the span with the status of the response.
-   */
+  /** Calls `handle` in the context of a new span. Returns a function that ends it with the response's status. */
   traceRequest({ method, url, headers }: TracedRequest, handle: () => void): ((status: number) => void) | undefined {
     if (this.#exporter === undefined) {
       handle()

@@ -44,9 +44,7 @@ const maxOrdinarySize = 500_000
 /** If a worker thread takes longer than this, Tocsin assumes that it hangs. */
 const maxComposeTime: Duration = 5 * minute
 
-/**
- * The number of alerts that are copied for a worker thread in one event loop iteration. Copying them takes about 2 ms.
- */
+/** How many alerts are copied for a worker thread in one event loop iteration. Copying them takes about 2 ms. */
 const alertsPerTurn = 100
 
 type ReadFile = RequestInput<unknown>['readFile']

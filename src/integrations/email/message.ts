@@ -116,9 +116,7 @@ export function threadId(
   return `<alert-${hash}-${day}@alertmanager>`
 }
 
-/**
- * Formats the value of a Date header, such as `Mon, 05 Jan 2026 12:00:00 +0100`. `utcOffset` is in minutes east of UTC.
- */
+/** Formats a Date header, such as `Mon, 05 Jan 2026 12:00:00 +0100`. `utcOffset` is in minutes east of UTC. */
 export function mailDate(now: Instant, utcOffset: number): string {
   const size = Math.abs(utcOffset)
   const offset = `${utcOffset < 0 ? '-' : '+'}${twoDigits(Math.floor(size / 60))}${twoDigits(size % 60)}`

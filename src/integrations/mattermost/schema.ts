@@ -86,9 +86,7 @@ const members = {
   priority: member(optional(priority), 'The priority of the message.'),
 } as const
 
-/**
- * At most one of `webhookUrl` and `webhookUrlFile` is set. If neither is set, the entry inherits the URL from `global`.
- */
+/** At most one of `webhookUrl` and `webhookUrlFile` is set. If neither is, the URL comes from `global`. */
 export const mattermostConfig = object('a mattermost integration', members, {
   finish(value, report) {
     checkWebhookUrl(value, report)

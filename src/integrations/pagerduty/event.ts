@@ -20,9 +20,7 @@ const v1URL = 'https://events.pagerduty.com/generic/2010-04-15/create_event.json
 const maxDescriptionLength = 1024
 const maxEventBytes = 512_000
 
-/**
- * Replaces details that make an event too large. The text is the same as Alertmanager's, because people search for it.
- */
+/** Replaces details that make an event too large. The text is Alertmanager's, because people search for it. */
 const oversizeNotice = {
   error: 'Custom details have been removed because the original event exceeds the maximum size of 512KB',
 }

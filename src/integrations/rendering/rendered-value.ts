@@ -118,9 +118,7 @@ class ValueDecoder {
     return this.#object(node, level)
   }
 
-  /**
-   * Decodes a map. If a key is repeated, its last value counts. In the configuration file, a repeated key is an error.
-   */
+  /** Decodes a map. If a key is repeated, its last value counts. In the configuration file, that is an error. */
   #object(node: MappingNode, level: number): { readonly [key: string]: JsonValue } {
     const object: Record<string, JsonValue> = Object.create(null)
     for (const entry of node.entries) {
@@ -136,9 +134,7 @@ class ValueDecoder {
     return object
   }
 
-  /**
-   * Returns the entries that a merge key (`<<`) adds. If several maps have the same key, the first map has precedence.
-   */
+  /** Returns the entries that a merge key (`<<`) adds. If several maps have the same key, the first one wins. */
   #merged(node: YamlNode, level: number): { readonly [key: string]: JsonValue } {
     if (++this.#nodes > this.#maxNodes || level > maxDepth) throw new UndecodableYaml()
     if (node.kind === 'alias') return this.#merged(node.target, level + 1)

@@ -22,9 +22,7 @@ interface RenderingOptions {
 
 export type CreateRenderers = (options: RenderingOptions) => Renderers
 
-/**
- * Returns a function that creates the renderers of each message. All of them use the templates of one configuration.
- */
+/** Returns a function that creates the renderers of each message. All use the templates of one configuration. */
 export function rendererFactory(templates: TemplateSet): CreateRenderers {
   const html = new HtmlTemplates(templates)
   // The converted data is cached, because a notification renders many templates with the same alerts.

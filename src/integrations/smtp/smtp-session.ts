@@ -28,9 +28,7 @@ import {
 } from './smtp-advice.ts'
 import { isBlocked, isBusy, isPermanent, limitsConnectionRate, parseReply, type SmtpReply } from './smtp-reply.ts'
 
-/**
- * The time limit for the greeting and for STARTTLS. Some servers delay their greeting on purpose, to repel spammers.
- */
+/** The time limit for the greeting and for STARTTLS. Some servers delay their greeting to repel spammers. */
 const greetingTimeout: Duration = 60_000
 
 /** The time limit for one reply (RFC 5321, 4.5.3.2). The attempt's signal usually aborts sooner. */

@@ -34,9 +34,7 @@ export async function regionFor({ sigv4 }: SnsConfig, environment: AwsEnvironmen
   return region
 }
 
-/**
- * Returns the credentials of the first source that has any. Throws an IntegrationError if no source has credentials.
- */
+/** Returns the credentials of the first source that has any. Throws an IntegrationError if none has. */
 export async function findCredentials(
   { sigv4 }: SnsConfig,
   {
@@ -87,9 +85,7 @@ export function domainSuffix(region: string): string {
   return region.startsWith('cn-') ? '.cn' : ''
 }
 
-/**
- * Exchanges the web identity token of a Kubernetes service account for credentials. This request needs no signature.
- */
+/** Exchanges the web identity token of a Kubernetes service account for credentials. This needs no signature. */
 async function webIdentityCredentials(
   environment: AwsEnvironment,
   { region, requestAws }: { readonly region: string; readonly requestAws: RequestAws },

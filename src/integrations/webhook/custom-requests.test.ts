@@ -77,11 +77,11 @@ describe('max_body_size', () => {
     expect(JSON.parse(String(request?.body))).toEqual(expected)
   })
 
-  test('keeps the alert that is the news, and its labels', async () => {
-    const news = deliveredAlert({ instance: 'db-primary-01.example.org' })
+  test('keeps the new alert, and its labels', async () => {
+    const latest = deliveredAlert({ instance: 'db-primary-01.example.org' })
     const webhook = createFakeVendor(settingOf('max_body_size: 50'))
-    await webhook.send({ ...deliveryOf([...alerts, news]), added: new Set([news.labels.fingerprint]) })
-    expect(JSON.parse(String(webhook.requests[0]?.body)).alerts).toMatchObject([{ labels: news.labels.toJSON() }])
+    await webhook.send({ ...deliveryOf([...alerts, latest]), added: new Set([latest.labels.fingerprint]) })
+    expect(JSON.parse(String(webhook.requests[0]?.body)).alerts).toMatchObject([{ labels: latest.labels.toJSON() }])
   })
 })
 

@@ -340,9 +340,7 @@ export type TocsinEvent =
    * Emitted at the start if the server has logins, but everyone who reaches its cluster port can become an instance.
    */
   | { readonly type: 'cluster port unprotected' }
-  /**
-   * Emitted when a peer from the command line could not be found or reached at the start. This instance will try again.
-   */
+  /** Emitted when a peer from the command line could not be found or reached at the start. It is retried. */
   | { readonly type: 'cluster peer missing'; readonly peer: string; readonly error: string }
   | {
       readonly type: 'cluster join attempted'

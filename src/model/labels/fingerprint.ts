@@ -36,9 +36,7 @@ function addText(text: string): void {
   if (!addCharacters(text, 0x7f)) addCharacters(utf8Bytes(text), 0xff)
 }
 
-/**
- * Adds each character as a byte, and then the separator. If a character is above `max`, returns false and adds nothing.
- */
+/** Adds each character as a byte, and then the separator. For one above `max`, returns false and adds nothing. */
 function addCharacters(text: string, max: 0x7f | 0xff): boolean {
   let low = hash[0] as number
   let high = hash[1] as number
@@ -68,9 +66,7 @@ function utf8Bytes(text: string): string {
   return bytes
 }
 
-/**
- * Formats four 16-bit numbers as 16 hex digits. A single call creates the string, so there are no intermediate strings.
- */
+/** Formats four 16-bit numbers as 16 hex digits. A single call creates the string, without intermediate ones. */
 function hex(h3: number, h2: number, h1: number, h0: number): string {
   return String.fromCharCode(
     digit(h3 >>> 12),

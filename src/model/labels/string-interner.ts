@@ -3,9 +3,7 @@
 /** A label with more distinct values than this contains identifiers, which are not worth interning. */
 const maxStrings = 1000
 
-/**
- * Interns strings until there are more than `maxStrings` distinct ones. After that, it returns every string unchanged.
- */
+/** Interns strings until there are more than `maxStrings` distinct ones. After that, returns them unchanged. */
 export class StringInterner {
   readonly #onInterned: () => void
   #strings: Map<string, string> | undefined = new Map()

@@ -66,9 +66,7 @@ export function quoteRegexp(text: string): string {
   return text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')
 }
 
-/**
- * Returns undefined when the value is not a valid regular expression, for example because the user is still typing it.
- */
+/** Returns undefined if the value is no valid regular expression, as while the user is still typing it. */
 export function tryMatcher(operator: MatchType, name: string, value: string): Matcher | undefined {
   try {
     return new Matcher(operator, name, value)

@@ -9,9 +9,7 @@ import { literalAlternatives } from './regexp-fast-path.ts'
 
 export type MatchType = '=' | '!=' | '=~' | '!~'
 
-/**
- * Matches nearly all label names. These names need no quotes, so the slower check for reserved characters is skipped.
- */
+/** Matches nearly all label names. They need no quotes, so the slower check for reserved characters is skipped. */
 const plainName = /^\w+$/
 
 /** The operators in the order in which Alertmanager's pkg/labels sorts them. */

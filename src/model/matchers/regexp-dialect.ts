@@ -1,9 +1,7 @@
 // Rewrites patterns where the syntax of the re2js library differs from Go's regexp/syntax. They differ in the names of
 // Unicode classes, and in whether several capture groups may have the same name.
 
-/**
- * The long names of Unicode's general categories, by code. Go accepts the long names in any case, with or without `_`.
- */
+/** The long names of Unicode's general categories, by code. Go accepts them in any case, with or without `_`. */
 const categoryNames: Readonly<Record<string, string>> = {
   C: 'other',
   Cc: 'control cntrl',

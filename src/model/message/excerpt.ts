@@ -56,7 +56,7 @@ interface Medium {
 const [few, maxDetails, all] = [3, 20, Number.POSITIVE_INFINITY]
 
 /** The changes that the receiver does not know yet. */
-const news: readonly Change[] = ['new', 'resolved', 'no longer reported']
+const recentChanges: readonly Change[] = ['new', 'resolved', 'no longer reported']
 
 /** About what a separator takes, and the heading of a section with its count. */
 const [separatorLength, headingLength] = [3, 36]
@@ -90,10 +90,10 @@ function choose(outline: Outline, medium: Medium): Excerpt {
   space.addTexts(occasions, all)
   space.describe(1)
   space.addTexts(shared, Math.min(1, outline.sentenceCount))
-  space.name(few, news)
+  space.name(few, recentChanges)
   space.addLabels(shared, outline.groupRest.length)
   space.addLinks(shared, 'All alerts', 'Open')
-  space.name(maxDetails / 2, news)
+  space.name(maxDetails / 2, recentChanges)
   space.name(few)
   forFirst(1, (block) => space.addTexts(block, 2))
   space.addTexts(shared, outline.sentenceCount)
@@ -102,7 +102,7 @@ function choose(outline: Outline, medium: Medium): Excerpt {
   forFirst(few, (block) => space.addLinks(block, 'Runbook'))
   forFirst(few, (block) => space.addTexts(block, 2))
   space.addLinks(shared, 'Silence', 'Silence all')
-  space.name(maxDetails, news)
+  space.name(maxDetails, recentChanges)
   space.name(maxDetails / 2)
   space.describe(maxDetails / 2)
   addNotes(shared)

@@ -45,8 +45,8 @@ export function threadTitleOf(outline: Outline): string {
   const { occasions, changing, counts, groupLabels } = outline
   if (changing === undefined) return titleOf(outline)
   const ofGroup = nameAlerts([{ labels: groupLabels, annotations: LabelSet.empty }], groupLabels)
-  const news = [oneLine(changing, usualLength), counts].filter((text) => /^[^[\]]+$/.test(text)).join(': ')
-  return `${tagsOf(occasions)}[${news}] ${titleOf({ ...ofGroup, groupLabels, occasions: [], counts: '' })}`
+  const summary = [oneLine(changing, usualLength), counts].filter((text) => /^[^[\]]+$/.test(text)).join(': ')
+  return `${tagsOf(occasions)}[${summary}] ${titleOf({ ...ofGroup, groupLabels, occasions: [], counts: '' })}`
 }
 
 function tagsOf(occasions: Outline['occasions']): string {

@@ -131,9 +131,7 @@ export function formatMillis(timestamp: Timestamp): string {
     .padEnd(3, '0')}${text.slice(zoneAt)}`
 }
 
-/**
- * Returns a zone offset in minutes. Returns undefined if the offset is out of range. Go accepts offsets up to 24:60.
- */
+/** Returns a zone offset in minutes. Undefined if it is out of range. Go accepts offsets up to 24:60. */
 function minutesOf(offset: string): number | undefined {
   if (offset === 'Z') return 0
   const hours = Number(offset.slice(1, 3))

@@ -9,9 +9,7 @@ import { type Token, tokenize } from './tokenize.ts'
 export interface Flag<T> {
   readonly kind: 'switch' | 'text' | 'number' | 'duration' | 'bytes' | 'choice'
   readonly help: string
-  /**
-   * The text that is parsed if the flag is absent. If the flag has no default either, `read` receives an empty list.
-   */
+  /** The text that is parsed if the flag is absent. Without a default, `read` receives an empty list. */
   readonly default?: string
   /** The text that --help shows as the value of a flag without a default, such as `URL`. */
   readonly placeholder?: string

@@ -12,7 +12,7 @@ export interface Clock {
   now(): Instant
   /**
    * Runs `task` once at `when`, or in the next event loop iteration when `when` is past. `when` may be years away.
-   * @param queueKey whose work the task is. If more tasks are due than can run at once, the parties take turns.
+   * @param queueKey whose work the task is. If more tasks are due than can run at once, the keys take turns.
    */
   at(when: Instant, task: () => void, queueKey?: QueueKey): Timer
   /**
@@ -171,7 +171,7 @@ export function utilizationMeter(): () => number {
 }
 
 /**
- * Resolves after `time`, and after the timers of the same party that are due by then. Never resolves if the clock is
+ * Resolves after `time`, and after the timers of the same key that are due by then. Never resolves if the clock is
  * closed during the pause.
  */
 export function pause(clock: Clock, time: Duration, queueKey?: QueueKey): Promise<void> {

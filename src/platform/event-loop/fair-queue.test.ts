@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { FairQueue } from './fair-queue.ts'
 
-/** The first letter of an item is its party. */
+/** The first letter of an item is its key. */
 function queueOf(items: string): FairQueue<string> {
   const queue = new FairQueue<string>()
   for (const item of items.split(' ')) queue.add(item, item[0])
@@ -22,7 +22,7 @@ test.each([
   expect(takeAll(queueOf(added))).toBe(taken)
 })
 
-test('a party that arrives later waits for one item of each other party', () => {
+test('a key that arrives later waits for one item of each other key', () => {
   const queue = queueOf('a1 a2 a3 a4')
   queue.take()
   queue.add('b1', 'b')

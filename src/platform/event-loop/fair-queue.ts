@@ -1,4 +1,4 @@
-// The queue for work that several receivers wait for: flushes, reviews, retries, services and worker threads. One
+// The queue for work that several receivers wait for: flushes, escalations, retries, services and worker threads. One
 // receiver's storm must not delay the page of another, so the receivers take turns.
 
 /** Whose work an item is: the name of a receiver. All other work shares `undefined`. */
@@ -9,16 +9,16 @@ interface Link<T> {
   next: Link<T> | undefined
 }
 
-/** The items of one party, from the oldest to the newest. */
+/** The items of one key, from the oldest to the newest. */
 interface Line<T> {
   readonly queueKey: QueueKey
   first: Link<T>
   last: Link<T>
 }
 
-/** A round-robin queue. The items of one party keep their order. */
+/** A round-robin queue. The items of one key keep their order. */
 export class FairQueue<T> {
-  /** In the order of their turns. A party without items has no line. */
+  /** In the order of their turns. A key without items has no line. */
   readonly #lines = new Map<QueueKey, Line<T>>()
 
   get isEmpty(): boolean {
@@ -35,18 +35,18 @@ export class FairQueue<T> {
     }
   }
 
-  /** Lets all other parties go before this one. */
+  /** Lets all other keys go before this one. */
   moveToBack(queueKey: QueueKey): void {
     const line = this.#lines.get(queueKey)
     if (line !== undefined && this.#lines.delete(queueKey)) this.#lines.set(queueKey, line)
   }
 
-  /** Removes and returns the oldest item of the party whose turn it is. Undefined if there is none. */
+  /** Removes and returns the oldest item of the key whose turn it is. Undefined if there is none. */
   take(): T | undefined {
     const line = this.#lines.values().next().value
     if (line === undefined) return undefined
     const { first, queueKey } = line
-    // A party with further items goes to the back.
+    // A key with further items goes to the back.
     if (first.next === undefined || this.#lines.size > 1) this.#lines.delete(queueKey)
     if (first.next !== undefined) {
       line.first = first.next

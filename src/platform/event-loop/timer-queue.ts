@@ -1,6 +1,6 @@
-// Timers that run by the monotonic clock. When many timers are due together, their parties take turns, and the timers
-// of one party run in the order in which they became due. Only as many run in one event loop iteration as the time
-// budget allows.
+// Timers that run by the monotonic clock. When many timers are due together, their keys take turns, and the timers of
+// one key run in the order in which they became due. Only as many run in one event loop iteration as the time budget
+// allows.
 
 import type { Duration } from '../../model/time/instant.ts'
 import { budgets } from './budgets.ts'

@@ -94,9 +94,7 @@ export interface Network {
    * `grant` object. Rejects with an error without secrets.
    */
   readonly accessToken?: ((grant: OAuth2Grant, options: AccessTokenOptions) => Promise<string>) | undefined
-  /**
-   * Throws if a certificate or key of `http` is unusable. Alertmanager does not start with such a configuration either.
-   */
+  /** Throws if a certificate or key of `http` is unusable. Alertmanager does not start then either. */
   check?(http: HttpClientConfig | undefined): void
   /**
    * Loads the code that the first request needs. The server calls this as soon as it listens. Loading the code earlier

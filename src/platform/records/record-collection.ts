@@ -99,9 +99,7 @@ export class RecordCollection<T> {
     return this.#records.has(key) ? this.#options.write(key, { json: '', validUntil: 0 }, { tombstoneAge }) : undefined
   }
 
-  /**
-   * Calls `listener` after each change, but not when a record expires. Returns a function that removes the listener.
-   */
+  /** Calls `listener` after each change, but not when a record expires. Returns a function that unsubscribes. */
   subscribe(listener: (change: RecordChange<T>) => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)

@@ -33,9 +33,7 @@ export interface SegmentFormat<T> {
   readonly lengthOf?: ((row: T) => number) | undefined
   /** Returns a value that JSON can represent. */
   encode(segment: Segment<T>): unknown
-  /**
-   * Parses the output of `encode`. When this method throws or returns undefined, the storage quarantines the segment.
-   */
+  /** Parses the output of `encode`. If this throws or returns undefined, the storage quarantines the segment. */
   decode(value: unknown): Segment<T> | undefined
 }
 

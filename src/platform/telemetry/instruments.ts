@@ -68,9 +68,7 @@ export function readCounter(about: About & { readonly read: () => Reading }): Me
   return readMetric('counter', about)
 }
 
-/**
- * Creates a counter that is always 0. It stands in for a counter of Alertmanager whose events cannot happen in Tocsin.
- */
+/** Creates a counter that is always 0. It replaces a counter of Alertmanager whose events cannot happen here. */
 export function zeroCounter({ label, values = [], ...about }: About & ZeroLabels): Metric {
   const samples: readonly Sample[] =
     label === undefined ? [{ value: 0 }] : values.map((value) => ({ labels: { [label]: value }, value: 0 }))
@@ -124,9 +122,7 @@ export class Summary implements Metric {
 export const defaultBuckets = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10] as const
 
 interface HistogramData {
-  /**
-   * The number of values in each bucket. Values in lower buckets are not included. The last bucket has no upper bound.
-   */
+  /** The number of values in each bucket, without those of lower buckets. The last bucket has no upper bound. */
   readonly counts: number[]
   sum: number
 }

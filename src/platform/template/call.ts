@@ -34,9 +34,7 @@ export interface Environment {
   readonly context: CallContext
 }
 
-/**
- * An access to a field, variable or function. Arguments are only allowed if the accessed value is a function or method.
- */
+/** An access to a field, variable or function. Only a function or a method may have arguments. */
 export interface Access {
   readonly dot: Value
   readonly node: OperandNode

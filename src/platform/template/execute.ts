@@ -41,9 +41,7 @@ export function execute(execution: Execution): string {
   return text
 }
 
-/**
- * Like `execute`, but passes the output on while the template is executed, so that the memory never holds all of it.
- */
+/** Like `execute`, but passes the output on during the execution, so that the memory never holds all of it. */
 export function executeInParts(execution: Execution, write: WriteText): void {
   const output = new Output(execution.budget, write)
   const walk = new Executor(execution, output, 0)
@@ -89,9 +87,7 @@ class Output {
   }
 }
 
-/**
- * Executes one template. Each {{template}} creates another executor, since the included template has its own variables.
- */
+/** Executes one template. Each {{template}} creates another executor, since that has its own variables. */
 class Executor {
   readonly #execution: Execution
   readonly #output: Output

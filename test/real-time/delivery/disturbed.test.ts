@@ -136,7 +136,7 @@ test.concurrent('receivers that were unavailable for a minute get the final stat
       .toSorted((x, y) => (x.name < y.name ? -1 : 1))
 
   await post(['Steady', '1'], ['Ends', '1'], ['Flaps', '1'], ['Grows', '1'])
-  await expect.poll(() => receivers.map(({ received: heard }) => heard.length)).toEqual(receivers.map(() => 4))
+  await expect.poll(() => receivers.map(({ received }) => received.length)).toEqual(receivers.map(() => 4))
   await Promise.all(receivers.map((receiver) => receiver.goAway()))
   const left = Date.now()
   await sleep(5000)
@@ -150,8 +150,8 @@ test.concurrent('receivers that were unavailable for a minute get the final stat
   const pending = await router.metric('tocsin_notifications_pending')
   expect(pending).toBeGreaterThanOrEqual(receivers.length * 4)
   expect(pending).toBeLessThanOrEqual(receivers.length * 7 * 2)
-  for (const { rejected: turnedAway, received: heard } of receivers) {
-    expect(heard).toHaveLength(4)
+  for (const { rejected: turnedAway, received } of receivers) {
+    expect(received).toHaveLength(4)
     expect(turnedAway).toBeLessThan(7 * 30)
   }
 
@@ -165,7 +165,7 @@ test.concurrent('receivers that were unavailable for a minute get the final stat
     notified('New', '1'),
     notified('NewFlaps', '1'),
   ]
-  expect(receivers.map(({ received: heard }) => notificationsIn(heard.slice(4)))).toEqual(receivers.map(() => final))
+  expect(receivers.map(({ received }) => notificationsIn(received.slice(4)))).toEqual(receivers.map(() => final))
   expect(receivers.slice(1).every(({ rejected: turnedAway }) => turnedAway > 10)).toBe(true)
   expect(notificationsIn(well.arrivals.map(({ payload }) => payload))).toEqual([
     notified('Ends', '1'),

@@ -20,7 +20,7 @@ export interface AbsentReceiver extends AsyncDisposable {
 
 /** Listens on a free port. The receiver is available until `goAway` is called. */
 export async function openAbsentReceiver(absence: Absence): Promise<AbsentReceiver> {
-  const heard: WebhookPayload[] = []
+  const accepted: WebhookPayload[] = []
   let turnedAway = 0
   let isAway = false
   const port = await freePort()
@@ -38,7 +38,7 @@ export async function openAbsentReceiver(absence: Absence): Promise<AbsentReceiv
           turnAway(response)
           return
         }
-        heard.push(JSON.parse(body) as WebhookPayload) // only the server under test posts here, and the test judges what
+        accepted.push(JSON.parse(body) as WebhookPayload) // only the server under test posts here, and the test judges what
         response.end()
       })
     })
@@ -59,7 +59,7 @@ export async function openAbsentReceiver(absence: Absence): Promise<AbsentReceiv
 
   return {
     url: `http://127.0.0.1:${port}/`,
-    received: heard,
+    received: accepted,
     get rejected() {
       return turnedAway
     },

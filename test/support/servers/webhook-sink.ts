@@ -47,7 +47,7 @@ export interface WebhookSinkOptions {
 
 /** Listens on a free port on loopback, and responds to everything with 200. */
 export async function openWebhookSink({
-  onArrival: heard,
+  onArrival,
   record: keep = true,
 }: WebhookSinkOptions = {}): Promise<WebhookSink> {
   const arrivals: Arrival[] = []
@@ -62,7 +62,7 @@ export async function openWebhookSink({
       const payload = JSON.parse(body) as WebhookPayload // the tests validate what they use
       const arrival: Arrival = { at: Date.now(), path: request.url ?? '', headers: request.headers, payload }
       if (keep) arrivals.push(arrival)
-      heard?.(arrival)
+      onArrival?.(arrival)
       response.once('finish', () => {
         arrival.respondedAt = Date.now()
       })

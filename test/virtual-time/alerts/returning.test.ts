@@ -179,7 +179,7 @@ test.each<[string, Steps, string, object]>([
   ['waits for its flush', { ...repaired, '90m': fire('A') }, '90m10s', { state: 'waiting' }],
   ['is still silenced', { ...repaired, '21m': fire('A') }, '25m', { state: 'suppressed' }],
   [
-    'is no news',
+    'is not sent again',
     { '0s': fire('A'), '1m': end('A'), '2m': fire('A') },
     '9m',
     { state: 'nothing new', cause: 'returned' },

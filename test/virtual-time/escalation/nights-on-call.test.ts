@@ -1,5 +1,5 @@
-// Nights of an on-call team, with everything that each person gets. `a` is the first line, and `b` the second, after 15
-// minutes.
+// Nights of an on-call team, with everything that each person gets. `a` is the route's receiver, and `b` the second,
+// after 15 minutes.
 
 import { describe, expect, test } from 'vitest'
 import { bulk } from '../../support/bulk.ts'
@@ -60,7 +60,7 @@ describe('the second line is paged', () => {
     ['later after an answer', { '10m': ack('A'), '11m': fire('B') }, '30m30s /b first notification: B'],
     ['although new alerts are answered', { '6m': fire('B'), '12m': ack('B') }, '15m30s /b first notification: A'],
     [
-      'only for what the first line has got',
+      "only for what the route's receiver has got",
       { '7m': end('A'), '8m': fire('A'), '16m': [fire('B'), end('A')] },
       '20m30s /b first notification: B',
     ],
@@ -83,7 +83,7 @@ describe('the second line sleeps', () => {
 test.each([
   ['acknowledgement', ack('A', { endsAt: '2026-01-05T17:02:00Z' })],
   ['silence', silence('s', 'alertname="A"', { until: 'now+4h42m' })],
-])('when the %s runs out, the first line is paged first', async (answer, action) => {
+])("when the %s runs out, the route's receiver is paged first", async (answer, action) => {
   expect(await night(team(), { '20m': action }, '6h')).toEqual([
     first,
     '15m30s /b first notification: A',
@@ -125,7 +125,7 @@ describe('B resolves while it is held for the second line, whose digest is overd
   const refused = { '19m': receiver('/b', { answers: 400, times: 1 }) }
 
   test.each<[string, Steps, ...string[]]>([
-    ['it hears only of A', refused, '25m /b first notification: TocsinDigest A'],
+    ['it gets only A', refused, '25m /b first notification: TocsinDigest A'],
     ['a new page omits B too', { ...refused, '20m5s': fire('C') }, '20m30s /b new alerts added: A C'],
     [
       'it gets the resolution if the digest with B is on its way',
@@ -261,7 +261,7 @@ describe('with a second line and a lead', () => {
     ])
   })
 
-  test('after an inhibition, the first line has half of its time although flushes are rare', async () => {
+  test("after an inhibition, the route's receiver has half of its time although flushes are rare", async () => {
     const yaml = withRoute(source, { group_interval: '20m' })
     expect((await night(yaml, inhibition)).slice(2)).toEqual([
       '49m30s /a suppression ended: A',
@@ -326,7 +326,7 @@ describe('with a second line and a lead', () => {
     expect(await night(team({ escalate: steps }), actions)).toContain('17m /c first notification: A')
   })
 
-  test('an alert without a start is news after it has resolved under a silence', async () => {
+  test('an alert without a start is sent again after it has resolved under a silence', async () => {
     const begin = post(alert('B', { endsAt: '+1d' }))
     const actions = { '1s': [end('A'), begin], '20m': silence('s', 'alertname="B"'), '25m': end('B'), '2h': begin }
     const lines = await night(team({ escalate: steps }), actions, '3h')

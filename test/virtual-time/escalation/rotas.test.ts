@@ -371,7 +371,7 @@ describe('an answer covers the problem:', () => {
     ).toEqual([firing('18m30s', 'b')])
   })
 
-  test('the acknowledgement of a group covers alerts that join, which the first line is still sent', async () => {
+  test("the acknowledgement of a group covers alerts that join, which the route's receiver is still sent", async () => {
     const steps = { '0s': fire('A'), '2m': ack('A', forGroup), '7m': fire('B'), '8m': crash(), '12m': fire('C') }
     expect(await sent(steady(), steps, '59m')).toEqual([
       firing('30s', 'a'),
@@ -405,7 +405,7 @@ describe('an answer covers the problem:', () => {
     expect(lines.map((line) => line.split(' ')[1])).toEqual(['/b', '/lead'])
   })
 
-  test('Escalate now goes beyond a step that pages the first line again', async () => {
+  test("Escalate now goes beyond a step that pages the route's receiver again", async () => {
     const yaml = steady({ escalate: [{ after: '5m', receiver: 'primary' }, ...escalate] })
     expect(await toSteps({ '0s': fire('A'), '2m': escalateNow('A') }, yaml)).toContain(firing('2m', 'b'))
   })

@@ -25,7 +25,7 @@ const usual = config({ route: defaultTimings })
 const lasting = { startsAt: 'now', endsAt: '+60d' }
 
 describe('the history', () => {
-  test('has the story of an alert; flushes without news are one entry', async () => {
+  test('has the story of an alert; flushes without a change are one entry', async () => {
     await timeline(usual)
       .at('0s', post(alert('A', lasting)))
       .every('1m', { to: '20m' }, post(alert('A', lasting)))

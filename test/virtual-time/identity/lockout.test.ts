@@ -76,7 +76,7 @@ test.each([
   expect([await firing(server), await problems(server)]).toEqual([1, [expect.stringContaining('status 401')]])
 })
 
-test('nor if another client with its address was refused first, and is heard again', async () => {
+test('nor if another client with its address was refused first, and is accepted again', async () => {
   await using server = await securedServer(webConfig('admin'))
   for (let count = 0; count < 15; count++) {
     await server.send('POST /api/v2/alerts', count < 5 ? bearer(tokenOf('first')) : admin, [])
@@ -99,18 +99,21 @@ test('nor if the body of its posts cannot be read', async () => {
 test.each([
   ['the same token', () => 'unknown'],
   ['a new token each time', (count: number) => `token${count}`],
-])('an alert times out if its Prometheus is still heard, although a client with %s is refused', async (_, tokenAt) => {
-  await using server = await securedServer(webConfig('admin'))
-  await resend(server, bearer(tokenOf('unknown')))
-  await resend(server)
-  for (let count = 0; count < 5; count++) {
-    const other = { labels: { alertname: 'Other' }, generatorURL: 'http://prometheus.example/graph?g0.expr=other' }
-    expect((await server.send('POST /api/v2/alerts', prometheus, [other])).status).toBe(200)
-    await resend(server, bearer(tokenOf(tokenAt(count))))
-  }
-  const alerts = (await server.send('GET /api/v2/alerts', admin)).json()
-  expect(alerts).toMatchObject([{ labels: { alertname: 'Other' } }])
-})
+])(
+  'an alert times out if its Prometheus is still accepted, although a client with %s is refused',
+  async (_, tokenAt) => {
+    await using server = await securedServer(webConfig('admin'))
+    await resend(server, bearer(tokenOf('unknown')))
+    await resend(server)
+    for (let count = 0; count < 5; count++) {
+      const other = { labels: { alertname: 'Other' }, generatorURL: 'http://prometheus.example/graph?g0.expr=other' }
+      expect((await server.send('POST /api/v2/alerts', prometheus, [other])).status).toBe(200)
+      await resend(server, bearer(tokenOf(tokenAt(count))))
+    }
+    const alerts = (await server.send('GET /api/v2/alerts', admin)).json()
+    expect(alerts).toMatchObject([{ labels: { alertname: 'Other' } }])
+  },
+)
 
 test('an invalid alert beside valid ones is announced, but keeps no other alert firing', async () => {
   await using server = await securedServer(webConfig('admin'))

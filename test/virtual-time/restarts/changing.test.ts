@@ -36,7 +36,7 @@ describe('reloads', () => {
   test.each([
     ['has started again since', [post(resolved('A'))], ['12m30s /a new alerts added: A']],
     ['has fired all the time', [], []],
-  ])('that bring a route back send an alert only if it is news: it %s', async (_, meanwhile, later) => {
+  ])('that bring a route back send an alert only if it has changed: it %s', async (_, meanwhile, later) => {
     const elsewhere = config({ route: { ...defaultTimings, receiver: 'b' } })
     const requests = await timeline(usual)
       .at('0s', post(alert('A', lasting)))
@@ -106,8 +106,8 @@ describe('reloads', () => {
       .until('1m10s')
       .play()
 
-    const heard = requests.filter(({ gaveUpAt, at }) => gaveUpAt === undefined && at < 50)
-    expect(heard.map(({ payload }) => payload.notification_reason)).toEqual(['first notification'])
+    const accepted = requests.filter(({ gaveUpAt, at }) => gaveUpAt === undefined && at < 50)
+    expect(accepted.map(({ payload }) => payload.notification_reason)).toEqual(['first notification'])
   })
 
   test('with a shorter repeat_interval repeat the notification by then', async () => {

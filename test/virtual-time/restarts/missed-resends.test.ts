@@ -118,7 +118,7 @@ describe('a start without alerts', () => {
       .sends('35s /a first notification: Symptom'))
 })
 
-describe('doubt delays a page only if it concerns it', () => {
+describe('an unconfirmed alert delays only the pages that depend on it', () => {
   const inhibit_rules = [{ source_matchers: ['alertname="Cause"'], target_matchers: ['alertname="Symptom"'] }]
   const inhibiting = timeline(config({ route: { ...route, group_interval: '5m' }, inhibit_rules }))
   const at = (time: string) => `2026-01-05T${time}Z`
@@ -134,7 +134,7 @@ describe('doubt delays a page only if it concerns it', () => {
       .sends(cause, '10m30s /a all alerts resolved: -Cause', '10m30s /a first notification: Symptom'))
 
   test.each([
-    ['has long been heard', '0s', '6m'],
+    ['has long been resent', '0s', '6m'],
     ['begins later', '20m', '22m'],
   ])('a symptom that %s waits two minutes for an unconfirmed cause', (_, from, sentAt) =>
     inhibiting

@@ -46,7 +46,7 @@ export const allowances = {
   'reload or restart': { row: 'delay 8', says: 'reload' },
   'an unconfirmed cause': { row: 'delay 11', says: 'inhibits' },
   'its cause may yet arrive': { row: 'delay 12', says: 'its cause may arrive' },
-  "the first line's head start": { row: 'delay 13', says: 'escalation step' },
+  'the head start before a step': { row: 'delay 13', says: 'escalation step' },
   "another instance's turn": { row: 'delay 14', says: 'peer-timeout', isAlertmanagers: true },
 } as const satisfies Record<string, Allowance>
 

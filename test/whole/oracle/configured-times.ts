@@ -42,7 +42,8 @@ function missingRepeat(evidence: Evidence, message: Message, later: readonly Mes
   if (confirmedAt === undefined || isDigest || isFallback) return undefined
   const limits = [receiverOf(endpoint), escalatedFrom].map((name) => chainOf(setup, name)[0]?.limit?.per ?? 0)
   const waits = setup.repeatInterval + setup.groupInterval + (limits[0] ?? 0)
-  // A step waits while the repeat of the first line is held, and a held message may have begun the interval again.
+  // A step waits while the repeat of the route's receiver is held, and a held message may have begun the interval
+  // again.
   if (limits[1] || (limits[0] && !escalatedFrom)) return undefined
   const dueAt = confirmedAt + (waits + (limits[0] ?? 0)) * 1000 + maxHeadStart
   const isMissingAt = (time: number) =>
@@ -86,8 +87,8 @@ function missingFallback(evidence: Evidence, failed: Message): string | undefine
     ({ endpoint, at }) => endpoint === failed.endpoint && at >= failed.at && at <= dueAt,
   )
   if (isMadeUpFor || dueAt >= evidence.undisturbedUntil) return undefined
-  // The alert that was the news of the message may have gone, and the receiver may have the others already.
-  const isNews = (alert: string) =>
+  // The alert that was the reason for the message may have gone, and the receiver may have the others already.
+  const isUnsentChange = (alert: string) =>
     !evidence.accepted.some((each) => each.endpoint === failed.endpoint && each.at < failed.at && names(each, alert))
   const unanswered = failed.firing.filter(
     (each) => each in teams && isUnansweredDuring(evidence, each, failed.at, dueAt),
@@ -95,7 +96,9 @@ function missingFallback(evidence: Evidence, failed: Message): string | undefine
   const isBack = evidence
     .viewsDuring(0, failed.at, dueAt)
     .some(({ mayFire }) => failed.resolved.some((alert) => mayFire.has(alert)))
-  for (const alert of isBack || unanswered.length < failed.firing.length ? unanswered.filter(isNews) : unanswered) {
+  for (const alert of isBack || unanswered.length < failed.firing.length
+    ? unanswered.filter(isUnsentChange)
+    : unanswered) {
     // A later flush may find the rate limit reached. The delays then add up, and the fallback waits for the digest to
     // fail.
     const heldUntil = receiver?.limit ? dueAt + receiver.limit.per * 1000 : 0

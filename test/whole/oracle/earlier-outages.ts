@@ -6,7 +6,7 @@ import { areGrouped, chainOf, endpointsOf, integrationOf, receiverOf, wayOf } fr
 import { accepts, type Evidence } from './evidence.ts'
 import { type Stretch, stretches, type View } from './knowledge.ts'
 
-/** A member that owes an integration the news of an alert. */
+/** A member that has yet to notify an integration of an alert. */
 export interface Debt {
   readonly member: number
   readonly alert: string
@@ -28,7 +28,7 @@ export function allowancesFor(
   at: number,
 ): readonly AllowanceName[] | undefined {
   const names = gapsAfter(evidence, debt, { from: message.at, to: at }).map((gap) =>
-    whyNoNews(evidence, debt, gap, message),
+    whyUnsent(evidence, debt, gap, message),
   )
   if (hasLearntEnd(evidence, debt, message, at))
     return decidesAlone(evidence, { from: message.at, to: at }) ? ['an instance decides alone'] : undefined
@@ -73,7 +73,7 @@ function hasLearntEnd(evidence: Evidence, debt: Debt, message: Message, before: 
   )
 }
 
-function whyNoNews(evidence: Evidence, debt: Debt, gap: Span, message: Message): AllowanceName | undefined {
+function whyUnsent(evidence: Evidence, debt: Debt, gap: Span, message: Message): AllowanceName | undefined {
   const { member, alert, endpoint } = debt
   const views = evidence.viewsDuring(member, gap.from, gap.to - 1)
   /** Whether a flush has certainly come in the gap while a condition held. */

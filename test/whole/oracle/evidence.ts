@@ -161,7 +161,8 @@ export class Evidence {
   }
 
   /**
-   * Like `delaysOf`, for a resolution. It may follow a digest that closes another incident, or wait for the first line.
+   * Like `delaysOf`, for a resolution. It may follow a digest that closes another incident, or wait for the route's
+   * receiver.
    */
   resolutionDelayOf(receiver: Receiver, from: number): number {
     const held = sumOf(this.delaysOf(receiver, from).slice(0, 1))

@@ -1,7 +1,7 @@
 // Where nothing is disturbed, the guides give each message its millisecond. This check plays the flushes of each group
-// by them, on a single server up to its first stop or reload. A flush with news must send it, or else the rate limit
-// was reached and a digest must. No message comes between two flushes. Where the trace leaves the times of a group
-// open, as after a failure, the check waits until the group has certainly closed.
+// by them, on a single server up to its first stop or reload. A flush with an unsent change must send it, or else the
+// rate limit was reached and a digest must. No message comes between two flushes. Where the trace leaves the times of a
+// group open, as after a failure, the check waits until the group has certainly closed.
 
 import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { missingHeartbeat, type Receiver, type Route, type Setup } from '../scenario.ts'
@@ -126,7 +126,7 @@ function livesOf(way: Way): readonly Life[] {
       }
       for (const { alert } of ended) if (!isTroubled || !flush.resolved.includes(alert)) members.delete(alert)
       if (members.size > 0) continue
-      // A step may wait some seconds for the first line, and the group for the step.
+      // A step may wait some seconds for the route's receiver, and the group for the step.
       closedAt = mayWait ? closedAfter(way, at) : at + (setup.escalate ? 6000 : -1)
       break
     }
@@ -186,7 +186,7 @@ function flushOf(
 }
 
 /**
- * What one integration has been sent about a group. Where that is in doubt, it has whatever makes fewer messages due.
+ * What one integration has been sent about a group. Where that is uncertain, it has whatever makes fewer messages due.
  */
 class Recipient {
   readonly #way: Way
@@ -201,7 +201,7 @@ class Recipient {
   /** When the last digest that may hold one of the alerts is due at the latest. */
   #heldUntil = 0
   /** Whether the notification log may have changed without a message. */
-  #isInDoubt = false
+  #isUncertain = false
 
   constructor(
     way: Way,
@@ -224,28 +224,28 @@ class Recipient {
     const { evidence } = this.#way
     const pending = [...this.#messages]
     for (const life of lives) {
-      this.#isInDoubt ||= this.#receiver.limit !== undefined
+      this.#isUncertain ||= this.#receiver.limit !== undefined
       for (const flush of life.flushes) {
         for (; pending[0] !== undefined && pending[0].at < flush.at; pending.shift()) {
           if (this.#isEarly(pending[0], life)) yield `${evidence.describe(pending[0])} is sent between two flushes`
           this.#learn(pending[0])
         }
-        const news = flush.isCertain && !this.#isBusy(flush.at) ? this.#newsIn(flush) : []
+        const changes = flush.isCertain && !this.#isBusy(flush.at) ? this.#unsentChangesIn(flush) : []
         const isSent = pending.some(({ at, isDigest }) => at === flush.at && !isDigest)
         const mayHold = evidence.isLimitReached(this.#receiver, this.#endpoint, flush.at)
-        if (news.length > 0 && !isSent) {
-          const due = `the flush at ${evidence.time(flush.at)} has news of ${news} for ${this.#endpoint}`
+        if (changes.length > 0 && !isSent) {
+          const due = `the flush at ${evidence.time(flush.at)} has a change of ${changes} for ${this.#endpoint}`
           if (!mayHold) yield `${due}, and sends nothing`
-          else if (news.some((alert) => this.#isLostInDigest(alert, flush.at, this.#mayHave.size === 0)))
+          else if (changes.some((alert) => this.#isLostInDigest(alert, flush.at, this.#mayHave.size === 0)))
             yield `${due}, and no digest has it`
         }
-        if (!isSent) this.#passWithoutMessage(flush, { isHeld: mayHold && (news.length > 0 || this.#isInDoubt) })
+        if (!isSent) this.#passWithoutMessage(flush, { isHeld: mayHold && (changes.length > 0 || this.#isUncertain) })
       }
     }
   }
 
   /** Returns the alerts because of which a message is due. */
-  #newsIn({ at, firing, resolved, isAcknowledged }: Flush): readonly string[] {
+  #unsentChangesIn({ at, firing, resolved, isAcknowledged }: Flush): readonly string[] {
     const repeat = this.#way.setup.repeatInterval * 1000
     // The log forgets an entry after two repeat intervals.
     const isRemembered = at - this.#notifiedAt < 2 * repeat
@@ -261,15 +261,15 @@ class Recipient {
     if (isDigest) {
       this.#mayHave = this.#mayHave.union(new Set(listed))
       for (const alert of isCut ? this.#way.alerts : resolved) this.#has.delete(alert)
-      this.#isInDoubt = true
+      this.#isUncertain = true
       // The digest is the repeat of a group that it names.
       if (listed.some((alert) => this.#way.alerts.includes(alert))) this.#notifiedAt = Math.max(this.#notifiedAt, at)
     } else if (confirmedAt !== undefined) {
       this.#mayHave = new Set(listed)
       this.#has = new Set(firing)
       this.#notifiedAt = confirmedAt
-      this.#isInDoubt = this.#mayNotifyAgain
-    } else if (at > this.#notifiedAt) this.#isInDoubt = true
+      this.#isUncertain = this.#mayNotifyAgain
+    } else if (at > this.#notifiedAt) this.#isUncertain = true
   }
 
   #passWithoutMessage({ at, firing, hasResolved, isCertain }: Flush, { isHeld }: { isHeld: boolean }): void {

@@ -67,7 +67,7 @@ const longestInterval = 300_000
 const detectionTime = 90_000
 
 /** How long after a start, a receipt or a partition a heartbeat may be judged either way. */
-const heartbeatDoubt = 150_000
+const heartbeatUncertainty = 150_000
 
 /** Returns the views of each member, in order. */
 export function viewsOf(trace: Trace): readonly (readonly View[])[] {
@@ -93,7 +93,7 @@ export function viewsOf(trace: Trace): readonly (readonly View[])[] {
     rules: [],
     isolated: undefined,
     facts: 0,
-    doubtUntil: 0,
+    uncertainUntil: 0,
     emptySince: trace.start,
   }
   const pending = trace.events.toSorted((one, other) => one.at - other.at)
@@ -195,7 +195,7 @@ interface Around {
   isolated: number | undefined
   /** How many facts the members have accepted. */
   facts: number
-  doubtUntil: number
+  uncertainUntil: number
   /** When a member last started with an empty disk. */
   emptySince: number
 }
@@ -226,7 +226,7 @@ function apply(event: TraceEvent, members: readonly MemberState[], around: Aroun
   for (const each of members)
     if (!each.isUp || (event.type === 'reloaded' && (state ?? each) === each)) each.setup = around.setup
   if (event.type === 'answers') around.rules = [...around.rules, event.rule]
-  if (castsDoubt(event)) around.doubtUntil = event.at + heartbeatDoubt
+  if (causesUncertainty(event)) around.uncertainUntil = event.at + heartbeatUncertainty
 }
 
 /** Notes that the alerts which would time out in a period may fire until its end. */
@@ -264,7 +264,7 @@ function endsDipOfSource(event: TraceEvent, members: readonly MemberState[]): bo
   return members.some(({ setup, facts }) => setup.inhibits && facts.get(`alert/${event.id}`)?.until === event.at)
 }
 
-function castsDoubt({ type }: TraceEvent): boolean {
+function causesUncertainty({ type }: TraceEvent): boolean {
   return type === 'started' || type === 'healed'
 }
 
@@ -323,13 +323,13 @@ function viewOf(
     target && unconfirmed.includes(target) ? from : Math.max(cause?.until ?? 0, startedAt, target?.since ?? 0)
   const isOld = (target?.startsAt ?? startedAt) < startedAt
   const waitForCause = cause ? 'an unconfirmed cause' : isOld ? 'its cause may yet arrive' : undefined
-  const { rules, isolated, doubtUntil, emptySince } = around
+  const { rules, isolated, uncertainUntil, emptySince } = around
   if (setup.heartbeat !== undefined) {
     const beat = facts.get('alert/Watchdog')?.at
     const isOverdue = (since: number) => from >= since + (setup.heartbeat ?? 0) * 1000
-    if (isOverdue(beat ?? trace.start) || (from < doubtUntil && trace.scenario.members > 1))
+    if (isOverdue(beat ?? trace.start) || (from < uncertainUntil && trace.scenario.members > 1))
       mayFire.add(missingHeartbeat)
-    if (isOverdue(beat ?? emptySince) && from >= doubtUntil) firing.add(missingHeartbeat)
+    if (isOverdue(beat ?? emptySince) && from >= uncertainUntil) firing.add(missingHeartbeat)
   }
   const minuteOfDay = (from / 60_000) % 1440
   const isOfThisEpisode = ({ alert, at }: KnownFact) =>
@@ -391,7 +391,7 @@ function changeTimes(trace: Trace): readonly number[] {
       times.push(event.at + detectionTime + maxUnconfirmedTime)
     if (event.type === 'refused') times.push(event.at + 2 * maxResendWait)
     if (event.type === 'started') times.push(event.at + (scenario.startDelay ?? 0) * 1000)
-    if (expectEvery > 0 && castsDoubt(event)) times.push(event.at + heartbeatDoubt, event.at + expectEvery)
+    if (expectEvery > 0 && causesUncertainty(event)) times.push(event.at + heartbeatUncertainty, event.at + expectEvery)
     if (event.type === 'accepted' && event.alert === 'Watchdog') times.push(event.at + expectEvery)
   }
   const { every, duration } = scheduleOf(scenario)

@@ -142,7 +142,7 @@ function* namedOrDeadLetter(evidence: Evidence, debt: RoutedDebt): Generator<str
     const isUndecided =
       during(views, from, end).every(({ mayFire }) => mayFire.has(alert)) && !passes(views.at(-1) as View, debt)
     if (!evidence.allow(isUndecided ? 'the receiver fails' : whyNeverNamed(evidence, debt, stretch)))
-      yield `${alert} fired from ${evidence.time(from)}, but ${endpoint} never heard of it, and it is no dead letter`
+      yield `${alert} fired from ${evidence.time(from)}, but ${endpoint} never received it, and it is no dead letter`
   }
 }
 

@@ -32,7 +32,7 @@ export function* nothingTwice(evidence: Evidence): Generator<string> {
     const from = message.isFiring ? previous.at : openedAt(evidence, message)
     if (endpoint.endsWith('slack') && changesRotas(evidence.allDuring(from - evidence.lag, message.at))) continue
     if (
-      !hasNews(message, previous) &&
+      !hasChange(message, previous) &&
       !isPromised(evidence, message, previous) &&
       !evidence.allow(whyRepeated(evidence, message, previous))
     )
@@ -120,7 +120,7 @@ function repeatedByDigest(evidence: Evidence, digest: Message, earlier: readonly
     const flushedAt = previous.isDigest ? Math.min(previous.at, failed?.at ?? previous.at) - waited : previous.at
     return (
       !evidence.alerts.some(
-        (other) => areGrouped(setup, alert, other) && isNewsAgain(evidence, other, { message: digest, previous }),
+        (other) => areGrouped(setup, alert, other) && isDueAgain(evidence, other, { message: digest, previous }),
       ) &&
       (previous.at === at || at - flushedAt < setup.repeatInterval * 1000 - retryInterval - evidence.lag) &&
       new Set(states).size === 1 &&
@@ -159,7 +159,7 @@ function identityOf(setup: Setup, endpoint: string): string {
   return JSON.stringify([setup.routes?.map(({ spelling: _, ...route }) => route), integrationOf(setup, endpoint)])
 }
 
-function hasNews(message: Message, previous: Message): boolean {
+function hasChange(message: Message, previous: Message): boolean {
   return (
     message.isFiring !== previous.isFiring ||
     message.firing.some((alert) => !previous.firing.includes(alert)) ||
@@ -171,7 +171,7 @@ function hasNews(message: Message, previous: Message): boolean {
 function isPromised(evidence: Evidence, message: Message, previous: Message): boolean {
   const { member, at, firing } = message
   const pair = { message, previous }
-  if (firing.some((alert) => isNewsAgain(evidence, alert, pair) || isNewOutage(evidence, alert, pair))) return true
+  if (firing.some((alert) => isDueAgain(evidence, alert, pair) || isNewOutage(evidence, alert, pair))) return true
   const setups = [...new Set(evidence.allDuring(previous.at - evidence.lag, at).map(({ setup }) => setup))]
   // A member may learn of a silence only after its end.
   const hasSilenceEnded = evidence.views.some((_, other) => {
@@ -265,7 +265,7 @@ function whyRepeated(evidence: Evidence, message: Message, previous: Message): A
  * A shift is sent what fires when it begins. A route with steps also pages when an answer or a long suppression has
  * ended, and for an episode whose forerunner's end was not sent.
  */
-function isNewsAgain(
+function isDueAgain(
   evidence: Evidence,
   alert: string,
   { message, previous }: Record<'message' | 'previous', Message>,
@@ -300,7 +300,7 @@ function isNewsAgain(
 }
 
 /**
- * A view in which a heartbeat is in doubt equals no other.
+ * A view in which a heartbeat is uncertain equals no other.
  * @param alert leaves out the alerts of other groups
  */
 function stateOf({ from, firing, mayFire, silenced, isQuiet, setup, episodes }: View, alert?: string): string {

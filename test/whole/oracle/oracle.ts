@@ -34,7 +34,7 @@ const graveChecks: Checks = {
   'no false page': noFalsePage,
   'no false "resolved"': noFalseResolution,
   'no lost page': noLostPage,
-  'a flush sends its news, and nothing is sent between flushes': exactFlushes,
+  'a flush sends its changes, and nothing is sent between flushes': exactFlushes,
   'the times and limits of the configuration hold': configuredTimes,
   'what was opened is closed': whatWasOpenedIsClosed,
   "a pager's books are right": rightBooks,

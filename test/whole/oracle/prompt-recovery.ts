@@ -20,7 +20,7 @@ export function* promptRecovery(evidence: Evidence): Generator<string> {
       failed.key === message.key &&
       `${failed.firing} ${failed.resolved}` === `${message.firing} ${message.resolved}` &&
       message.at - failed.at <= longestBackoff &&
-      !hasWaitedForFirstLine(evidence, failed, message)
+      !hasWaitedForRouteReceiver(evidence, failed, message)
     const late = later.find(
       (message, index) =>
         message.key !== '' &&
@@ -35,10 +35,14 @@ export function* promptRecovery(evidence: Evidence): Generator<string> {
 }
 
 /**
- * A repeat to a step is withdrawn while the first line's own repeat waits for a digest. What follows that digest is a
- * new repeat, and no retry.
+ * A repeat to a step is withdrawn while the repeat to the route's receiver waits for a digest. What follows that digest
+ * is a new repeat, and no retry.
  */
-function hasWaitedForFirstLine({ trace }: Evidence, failed: Message, { at: sentAt, escalatedFrom }: Message): boolean {
+function hasWaitedForRouteReceiver(
+  { trace }: Evidence,
+  failed: Message,
+  { at: sentAt, escalatedFrom }: Message,
+): boolean {
   return trace.messages.some(
     ({ at, endpoint, isDigest, firing }) =>
       isDigest &&

@@ -60,7 +60,7 @@ export function* promptHandovers(evidence: Evidence): Generator<string> {
 function isStillOpen(evidence: Evidence, { at, endpoint }: Message, alert: string, until: number): boolean {
   const views = evidence.viewsDuring(0, at - retryInterval, until)
   const isStep = stepReceivers.includes(receiverOf(endpoint))
-  // A step's message waits for the first line's.
+  // A step's message waits for that to the route's receiver.
   const hasTrouble = evidence.troubled.some((each) => at - retryInterval < each.at && each.at <= until)
   const isOpen = (view: View): boolean =>
     view.isActive &&

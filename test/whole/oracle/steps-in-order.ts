@@ -1,5 +1,5 @@
-// Invariants 10 and 11. The first line is tried before any step, also for a repeat and after an acknowledgement or a
-// long suppression. No step is woken for an alert that has resolved or was answered, not even by a retry.
+// Invariants 10 and 11. The route's receiver is tried before any step, also for a repeat and after an acknowledgement
+// or a long suppression. No step is woken for an alert that has resolved or was answered, not even by a retry.
 
 import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { stepReceivers, teams } from '../scenario.ts'
@@ -63,7 +63,7 @@ export function findFault(
 
 export function* stepsInOrder(evidence: Evidence): Generator<string> {
   for (const message of evidence.accepted)
-    if (wakesFirstLineInVain(evidence, message)) yield `${evidence.describe(message)} pages for what has resolved`
+    if (wakesReceiverInVain(evidence, message)) yield `${evidence.describe(message)} pages for what has resolved`
   for (const step of stepMessages(evidence)) {
     const { message, earlier } = step
     const fault = findFault(
@@ -89,7 +89,7 @@ export function* stepsInOrder(evidence: Evidence): Generator<string> {
 /**
  * A first attempt may follow its flush late: after a slow response, or when the turn comes from a member that hangs.
  */
-function wakesFirstLineInVain(evidence: Evidence, { at, firing, escalatedFrom, isCut }: Message): boolean {
+function wakesReceiverInVain(evidence: Evidence, { at, firing, escalatedFrom, isCut }: Message): boolean {
   if (escalatedFrom !== undefined || isCut || firing.length === 0 || evidence.views.length > 1) return false
   const escalates = (alert: string) =>
     evidence.setups.every((setup) => routesOf(setup, alert).every((route) => stepsOf(setup, route).length > 0))
@@ -117,14 +117,14 @@ function whyOutOfOrder(
   alert: string,
 ): string | undefined {
   const { at, member, escalatedFrom, isDigest, isFallback } = message
-  const firstLines = isDigest
+  const routeReceivers = isDigest
     ? evidence.setups.flatMap((setup) => routesOf(setup, alert).map(({ receiver }) => receiver))
     : [escalatedFrom]
   const isTried = (since: number) =>
     earlier.some(
       (each) =>
-        firstLines.includes(receiverOf(each.endpoint)) &&
-        // A step does not wait for a first line that is down.
+        routeReceivers.includes(receiverOf(each.endpoint)) &&
+        // A step does not wait for a receiver that is down.
         (each.answer === 200
           ? each.at >= since && (each.isCut || each.firing.includes(alert))
           : each.at >= since - retryInterval - longestBackoff),
@@ -138,13 +138,13 @@ function whyOutOfOrder(
       event.at <= at &&
       evidence.allDuring(event.at - 1, event.at - 1).some(({ mayBeAcknowledged }) => mayBeAcknowledged.has(alert)),
   )
-  if (!isTried(isPassedOn ? 0 : gapEnd)) return `comes before the first line has been tried for ${alert}`
+  if (!isTried(isPassedOn ? 0 : gapEnd)) return `comes before the route's receiver has been tried for ${alert}`
   const views = evidence.viewsDuring(member, 0, at - evidence.lag)
   const changes = evidence.trace.events.flatMap((event) =>
     event.type === 'accepted' && event.kind === 'acknowledgement' && event.alert === alert ? event : [],
   )
-  // Beyond a partition, or while this member was down, the acknowledgement may have ended, and the first line been
-  // paged.
+  // Beyond a partition, or while this member was down, the acknowledgement may have ended, and the route's receiver
+  // been paged.
   const answer = views.findLast(
     (view) =>
       view.isActive &&
@@ -155,7 +155,7 @@ function whyOutOfOrder(
   )
   // Steps that a reload adds later know nothing of it, nor does anyone if it has gone with the only disk that had it.
   const hadSteps = ({ setup }: View) =>
-    routesOf(setup, alert).some((route) => firstLines.includes(route.receiver) && stepsOf(setup, route).length > 0)
+    routesOf(setup, alert).some((route) => routeReceivers.includes(route.receiver) && stepsOf(setup, route).length > 0)
   if (
     answer !== undefined &&
     hadSteps(answer) &&
@@ -176,6 +176,6 @@ function whyOutOfOrder(
     previous.firing.includes(alert) &&
     at - previous.at >= evidence.setupAt(at, member).repeatInterval * 1000
   return isPlainRepeat && !isTried(previous.at + 1)
-    ? `repeats ${alert} before the first line has got its repeat`
+    ? `repeats ${alert} before the route's receiver has got its repeat`
     : undefined
 }

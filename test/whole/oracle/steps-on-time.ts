@@ -136,7 +136,7 @@ function* findLate(evidence: Evidence, wait: Wait): Generator<string> {
           ({ endpoint, answer, at }) => receiverOf(endpoint) === receiver.name && answer !== 200 && at <= dueAt,
         )
       const delays: Delays = [
-        ["the first line's head start", headStart(evidence, from, dueAt)],
+        ['the head start before a step', headStart(evidence, from, dueAt)],
         ...evidence.turn,
         ...(isPlain ? [] : evidence.delaysOf(receiver, dueAt)),
       ]

@@ -250,7 +250,7 @@ class Judge {
       !this.#messages(row).some(
         (each) => each.answer !== 200 && each.at > askedAt - retryInterval - longestBackoff && each.at <= deadline,
       ) &&
-      // Other groups may use up a window until then. The repeat of a step follows that of the first line.
+      // Other groups may use up a window until then. The repeat of a step follows that of the route's receiver.
       ![row.receiver, row.next?.event === 'repetition' ? row.escalatedFrom : undefined].some(
         (name) => chainOf(this.#evidence.setupAt(askedAt, member), name)[0]?.limit,
       )
@@ -311,13 +311,13 @@ class Judge {
         return false
       // A message of another member reaches the history by its group key, which depends on the configuration.
       const { setup } = this.#evidence.viewsDuring(sender, at, at)[0] as View
-      const isHeard = (view: View) =>
+      const isReceived = (view: View) =>
         view.isUp && (sender === member || (!view.isPartitioned && wayOf(view.setup, true) === wayOf(setup, true)))
       const isSenderUp = this.#evidence.viewsDuring(sender, at, confirmedAt + delay).every(({ isUp }) => isUp)
       // The history is written once a second.
       const writtenAt = confirmedAt + delay + 1100
       if (this.#evidence.isKilled(member, at, writtenAt)) return false
-      return isSenderUp && this.#views(at - delay, writtenAt).every(isHeard)
+      return isSenderUp && this.#views(at - delay, writtenAt).every(isReceived)
     })
   }
 

@@ -64,8 +64,8 @@ function countdownFault(evidence: Evidence, { askedAt, member, receiver, alerts,
     evidence.alerts.some((alert) => areGrouped(setup, first, alert) && names(message, alert))
   const next = evidence.accepted.find(isOfGroup)
   // A digest may still have ends that have left the group.
-  const isNews = next && (!next.isDigest || alerts.some((alert) => next.firing.includes(alert)))
-  if (isNews && next.at < at - 1000 && isCalm(next.at)) return `${evidence.describe(next)} comes first`
+  const isUnsentChange = next && (!next.isDigest || alerts.some((alert) => next.firing.includes(alert)))
+  if (isUnsentChange && next.at < at - 1000 && isCalm(next.at)) return `${evidence.describe(next)} comes first`
   // Other groups may use up the window until then.
   const per = (own.limit?.per ?? 0) * 1000
   const deadline = (per === 0 ? at : Math.ceil((at + 1) / per) * per) + 1000

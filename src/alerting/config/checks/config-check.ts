@@ -23,7 +23,5 @@ export interface CheckedConfig extends DecodedConfig {
   readonly isBounded?: boolean
 }
 
-/**
- * Yields a finding for each mistake that the check detects. The caller reports the findings as errors or as warnings.
- */
+/** Yields a finding for each mistake that the check detects. The caller reports them as errors or as warnings. */
 export type ConfigCheck = (checked: CheckedConfig) => Iterable<Finding> | AsyncIterable<Finding>

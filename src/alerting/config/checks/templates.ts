@@ -134,9 +134,7 @@ function entryWith(
   })
 }
 
-/**
- * Removes the position from Go's message. Keeps it if the error is in a named template that the checked template calls.
- */
+/** Removes the position from Go's message. Keeps it for an error in a named template that the checked one calls. */
 function withoutPlace({ message, template }: TemplateError): string {
   return template === '' ? message.replace(/^template: :\d+(?::\d+)?: (?:executing .*? at <.*?>: )?/, '') : message
 }

@@ -7,10 +7,7 @@ import { type Duration, type Instant, second } from '../../../model/time/instant
 import { type Identities, identitiesOf, type LastNotification } from '../../notification-log/last-notification.ts'
 import { type ComparedAlerts, dueAlerts, type IntegrationState, notificationReason } from './notification-reason.ts'
 
-/**
- * How much later than another instance this one may learn that an alert has resolved, from Prometheus or from that
- * instance.
- */
+/** How much later than another instance this one may learn that an alert has resolved. */
 const resolutionLag: Duration = 2 * second
 
 /** What to send to an integration, and what to write to the notification log afterwards. */
@@ -23,18 +20,11 @@ export interface NotificationUpdate extends Identities {
    * may be empty.
    */
   readonly alerts: readonly Alert[]
-  /**
-   * The data that the integration stored with its last notification of this group. Undefined for a first notification.
-   */
+  /** What the integration stored with the group's last message, such as its id. Undefined for a first notification. */
   readonly previous: DeliveryData | undefined
-  /**
-   * Whether the integration has received a message from the group itself, not just a digest, since the group began to
-   * fire.
-   */
+  /** Whether the group has sent the integration a message of its own, and not only a digest, since it began to fire. */
   readonly hasIncident: boolean
-  /**
-   * The time at which the integration was last notified of this group. Undefined if the notification log has no entry.
-   */
+  /** When the integration was last notified of this group. Undefined if the notification log has no entry. */
   readonly lastNotified: Instant | undefined
 }
 
@@ -110,8 +100,8 @@ function buildUpdate(
 }
 
 /**
- * Returns the alerts of a notification that an integration may get, given its last entry. An alert that is not due is
- * included only if the entry lists its present outage, or if its resolution is needed.
+ * Returns the alerts that an integration may get. It gets one in `notDue` only if it already has it as firing: an
+ * acknowledged db-1 stays in the messages to a step that was paged for it, but is not sent to a later step.
  */
 export function alertsFor(last: LastNotification | undefined, notification: Notification): readonly Alert[] {
   const { alerts, now } = notification
@@ -125,8 +115,8 @@ export function alertsFor(last: LastNotification | undefined, notification: Noti
 }
 
 /**
- * Returns the firing alerts whose resolutions another instance has just reported. The same resolutions are on their way
- * to this instance.
+ * Returns the alerts that fire here, but that another instance has just reported as resolved. Prometheus posts the end
+ * of `DiskFull` to A at 10:00:00, and to B a second later. If B flushes in between, it must not page again.
  */
 export function justResolved(last: LastNotification | undefined, { alerts, now }: Notification): readonly Alert[] {
   const receivedAt = last?.receivedAt
@@ -138,9 +128,8 @@ export function justResolved(last: LastNotification | undefined, { alerts, now }
 }
 
 /**
- * Whether another instance of the cluster has notified of all these alerts since the group was flushed. That instance
- * may have sent newer states of the alerts, so the receiver must not get the older ones now. The group's next flush
- * compares again.
+ * Whether another instance has sent all these alerts since this flush. B flushes `DiskFull` as firing at 10:00 and
+ * waits for its turn. A sends it as resolved at 10:00:10. B must not send its older state after that.
  */
 export function isOutdatedBy(last: LastNotification | undefined, notification: Notification): boolean {
   if (last?.receivedAt === undefined || last.receivedAt <= notification.now) return false

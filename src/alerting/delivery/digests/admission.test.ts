@@ -31,7 +31,7 @@ const cases: readonly [string, Partial<NotificationUpdate>, Partial<Notification
   [
     ['a page while there is room', {}, {}, { isFull: false }, counted],
     ['a page in a full window', {}, {}, {}, heldUntil(60)],
-    ['a retry of a page that has a place', {}, {}, { isCounted: true }, free],
+    ['a retry of a page that is counted already', {}, {}, { isCounted: true }, free],
     ['an update that only changes the log', { alerts: [] }, {}, {}, free],
     ['a digest', {}, digest, {}, free],
     ["the resolution of a group's own incident", { ...closing, hasIncident: true }, {}, {}, free],

@@ -15,7 +15,10 @@ export type Admission =
 type Update = Pick<NotificationUpdate, 'alerts' | 'reason' | 'hasIncident' | 'lastNotified'>
 type Limited = Pick<Notification, 'path' | 'digestOf' | 'now' | 'nextStep' | 'renotify'>
 
-/** The current rate limit window of an integration, and the integration's receipts for the alerts of the update. */
+/**
+ * The current rate limit window of an integration, and the integration's delivery statuses for the alerts of the
+ * update.
+ */
 export interface WindowFacts {
   readonly per: Duration
   readonly isFull: boolean
@@ -35,12 +38,11 @@ export function admissionOf(update: Update, notification: Limited, window: Windo
   const { alerts, reason, hasIncident } = update
   const { path, digestOf } = notification
   const isResolution = reason === 'all alerts resolved'
-  // A digest is never held. Nor is the message that closes a group's incident, because a digest cannot close that
-  // incident.
+  // A digest is never held. Nor is the message that closes a group's incident, which a digest cannot do.
   if (alerts.length === 0 || digestOf !== undefined || (hasIncident && isResolution)) return { kind: 'free' }
   const held = { kind: 'held', dueAt: digestTime(notification, window.per) } as const
-  // A step that never got these alerts must not be woken by their resolutions. Hold them even if the window has room:
-  // the digest will drop them.
+  // `DiskFull` is held for a step at 10:15, and resolves at 10:17. The step never got it, and must not be woken. So the
+  // resolution is held even if the window has room, and the digest drops it.
   if (path.step && isResolution && !window.statuses().some(firingMessage)) return held
   if (window.isCounted) return { kind: 'free' }
   return window.isFull && !isUrgent(update, notification, held.dueAt, window) ? held : { kind: 'counted' }
@@ -55,8 +57,8 @@ export function windowEnd(per: Duration, at: Instant): Instant {
 }
 
 /**
- * Returns the time at which the digest is due: normally the end of the window. On a route that escalates, the digest
- * waits for at most half of `nextStep.after`, so that the receiver has time to answer.
+ * Returns when the digest is due: normally at the end of the window. If a step follows after 10 minutes, the digest
+ * waits for 5 minutes at most, so that the receiver has time to answer.
  */
 function digestTime({ now, nextStep }: Limited, per: Duration): Instant {
   return Math.min(windowEnd(per, now), windowEnd(nextStep ? Math.ceil(nextStep.after / 2) : per, now))

@@ -1,6 +1,6 @@
-// The notification log records a group as notified as soon as its alerts are held. The digest may later send an alert
-// in another state, or drop the alert. This file then corrects the group's log entry, so that the next flush compares
-// with what the integration really got.
+// The notification log lists `DiskFull` as sent when a rate limit holds it at 10:00. If it is silenced at 10:05, the
+// digest drops it. This file then corrects the group's log entry, so that the first flush after the silence sends it.
+// The entry is also corrected if the digest sends an alert as resolved that was held as firing.
 
 import { type AlertStatus, isResolvedAt } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
@@ -14,7 +14,7 @@ import type { QueuedEntry } from '../outbox/queued-notices.ts'
 /** What a digest has done with an entry of the outbox. */
 export interface Outcome {
   readonly entry: QueuedEntry
-  /** The receipt for the alert from the digest. Its state is `none` if the digest did not send the alert. */
+  /** The delivery status for the alert from the digest. Its state is `none` if the digest did not send the alert. */
   readonly status: DeliveryStatus
   /**
    * The status that the group's log entry should list for the alert. `nothing` removes the alert, and undefined leaves
@@ -62,8 +62,8 @@ function isLatestOutcome({ entry, status }: Outcome, last: LastNotification, { a
   const { hold } = last
   const isLater = status.state !== 'none' && (status.at ?? 0) > last.at
   if (hold !== undefined) return hold.dueAt <= entry.envelope.dueAt || isLater
-  // `last` was not held, so correct it only for an alert that still fires. The group of a resolved alert may be gone,
-  // and the log would then keep the alert as firing.
+  // The group has sent a message of its own since. An alert that has resolved is not added to that entry: its group may
+  // be gone, and nothing would remove it again.
   const stored = alerts.get(entry.alert.labels.fingerprint)
   return isLater && isOpen(status) && stored !== undefined && !isResolvedAt(stored, now)
 }

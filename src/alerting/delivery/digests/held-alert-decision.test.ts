@@ -65,7 +65,7 @@ const cases: readonly [string, Partial<RecheckedHeldAlert>, Partial<DigestFacts>
   ['the same without a next digest', firesAgainAtStep, { isNew: false, hasNext: false }, 'rerouted'],
 ]
 
-test.each(cases)('the fate of %s', (_, held, facts, expected) => {
+test.each(cases)('the decision about %s', (_, held, facts, expected) => {
   const plain = {
     copy: firing,
     alert: firing,

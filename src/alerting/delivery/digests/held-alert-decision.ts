@@ -11,14 +11,11 @@ export type HeldAlertDecision =
   /** The digest has already been sent without the alert, so the alert moves to the next digest. */
   | 'too late'
   /**
-   * The alert was held as resolved and fires again, but is not due at its step. The step is still owed a resolution, so
-   * the alert moves to the next digest.
+   * A step's resolution of `DiskFull` was held, and the alert fires again but has not reached the step yet. The step
+   * still has the old episode as firing, so the entry moves to the next digest.
    */
   | 'pending at step'
-  /**
-   * The alert stays in the outbox for now. This instance has no route for the alert, but the instance that held it may
-   * have such a route.
-   */
+  /** The alert stays for now. During a rolling reload, only the instance that held it may have its route. */
   | 'await holder'
   /** The digest has already sent the alert. */
   | 'sent by digest'
@@ -50,9 +47,9 @@ export interface DigestFacts {
    * firing. Undefined for a notice.
    */
   readonly isNew: boolean | undefined
-  /** The integration's receipt for the alert from this digest. */
+  /** The integration's delivery status for the alert from this digest. */
   readonly status: DeliveryStatus
-  /** The integration's receipt for the alert from the alert's own group. */
+  /** The integration's delivery status for the alert from the alert's own group. */
   readonly statusInGroup: () => DeliveryStatus
   /**
    * Whether another instance held the alert, and that instance's time to send it (`retryInterval` after the digest is
@@ -74,7 +71,7 @@ export function decideHeldAlert(held: RecheckedHeldAlert, facts: DigestFacts): H
   // new integrations.
   const isWanted =
     verdict === 'passes' && (isResolved ? sendResolved !== false && !isUnknownToStep : sendResolved !== undefined)
-  // A resolution is still unsent if the digest has reported the alert only as firing.
+  // The digest was sent with `DiskFull` as firing, and its resolution was added later. That is still unsent.
   const isUnsent = status.state === 'none' || (isOpen(status) && wasResolved && isResolved)
   if (isWanted && isUnsent) return isDigestSent ? 'too late' : 'list'
   if (status.state !== 'none') return 'sent by digest'

@@ -1,4 +1,4 @@
-// An alert in a digest, and its present state. Its marks say how it got there: through an escalation step, a fallback,
+// An alert in a digest, and its current state. Its marks say how it got there: through an escalation step, a fallback,
 // or neither.
 
 import type { Alert } from '../../../model/alert.ts'
@@ -6,7 +6,7 @@ import { isNoticeAlert } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
 import type { CurrentState, RecheckedAlert } from '../current-state.ts'
 
-/** A held alert, together with its present state as a flush would find it. */
+/** A held alert, together with its current state as a flush would find it. */
 export interface RecheckedHeldAlert extends RecheckedAlert {
   /** The alert as it was when it was held. */
   readonly copy: Alert
@@ -23,7 +23,7 @@ export function listedIn({ alerts }: Pick<Notification, 'alerts'>): readonly Ale
 }
 
 /**
- * Returns the present state of the alerts in a digest for `receiver`. Unlike `CurrentState.recheck`, this function also
+ * Returns the current state of the alerts in a digest for `receiver`. Unlike `CurrentState.recheck`, this function also
  * handles held notices.
  */
 export function recheckHeld(

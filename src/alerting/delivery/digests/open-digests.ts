@@ -135,16 +135,16 @@ export class OpenDigests {
     const handle = this.#closing.get(key) ?? { retryAt: now }
     const of = envelope?.digestOf
     if (!alert || !of || !this.#isRunning || handle.retryAt > now || !loops.sendsResolved(of)) return
-    // Keep an alert that is no longer due at its step in the message. Otherwise, its later resolution would not count
-    // as a change, and would not be sent.
+    // An acknowledged alert stays in the message to a step. Otherwise, the log entry would lose it, and its resolution
+    // would not be sent later.
     const passing = recheckHeld(this.#alertsToResolve(key), of.receiver, currentState).flatMap(
       ({ alert, verdict, copy }) => (verdict === 'passes' || (verdict === 'rerouted' && isForStep(copy)) ? alert : []),
     )
     const { resolutions = [], firing = [] } = Object.groupBy(passing, (each) =>
       isResolvedAt(each, now) ? 'resolutions' : 'firing',
     )
-    // While the digest is open, send a message only if it has both a resolution to report and a firing alert. Without a
-    // firing alert, the message would close the incident.
+    // db-1 resolves while db-2 fires: the message has both. If db-2 is silenced, db-1 waits, because a message without
+    // a firing alert would close the incident.
     if (!isClosed && (resolutions.length === 0 || firing.length === 0)) return
     handle.retryAt = now + retryInterval
     this.#closing.set(key, handle)

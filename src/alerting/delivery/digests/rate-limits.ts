@@ -152,8 +152,8 @@ export class RateLimits {
   }
 
   /**
-   * Returns the first digest from `dueAt` on that has not been sent. A digest may be sent before its `dueAt` if a
-   * reload has shortened the window.
+   * Returns the first digest from `dueAt` on that has not been sent. If a reload shortens the window, the digest for
+   * 11:00 may be sent at 10:20.
    */
   #unsentDigest(integration: IntegrationRef, dueAt: Instant): Envelope {
     const envelope = digestEnvelope(integration, dueAt)

@@ -1,4 +1,4 @@
-// Sorts the entries of a due digest by their fates. This file gathers the facts for `decideHeldAlert`, and changes nothing.
+// Decides what happens to each entry of a due digest. Collects the facts for `decideHeldAlert`, and changes nothing.
 
 import type { Alert } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
@@ -29,14 +29,11 @@ export interface RecheckedDigest {
   readonly late: readonly QueuedEntry[]
   /** The alerts that become a dead letter. */
   readonly lost: readonly Alert[]
-  /**
-   * The corrections for the notification log. Write them before the `finished` and `late` entries are removed from the
-   * outbox.
-   */
+  /** The corrections for the notification log. Write them before entries are removed from the outbox. */
   readonly outcomes: readonly Outcome[]
 }
 
-/** Every instance of a cluster reviews each digest. */
+/** Every instance of a cluster does this for each digest. */
 export function recheckDigest(entries: readonly QueuedEntry[], context: DigestContext): RecheckedDigest {
   const { groupKey, integration, sendResolved, hasNext, notificationLog, statuses, currentState, now } = context
   const digest = { now, sendResolved, hasNext, isDigestSent: notificationLog.last(groupKey, integration) !== undefined }
@@ -62,8 +59,8 @@ export function recheckDigest(entries: readonly QueuedEntry[], context: DigestCo
     })
     if (decision === 'await holder') continue
     if (decision === 'list') {
-      // If a route and a step have both held the alert, list the route's copy. Unlike the step's copy, it is still sent
-      // after an acknowledgement.
+      // If a route and its step have both held the alert, the route's copy is listed. An acknowledgement drops only the
+      // step's.
       if (!listed.has(labels.fingerprint) || !isForStep(held.copy)) listed.set(labels.fingerprint, held.alert)
       continue
     }

@@ -1,12 +1,12 @@
-// An integration may accept a message with an alert while a copy of that alert still waits for a digest. This file
-// decides what happens to the waiting copy. The functions are pure.
+// `DiskFull` is held at 10:00 for the digest of 10:10. At 10:05, its group sends it after all, because a step is due.
+// These pure functions decide what happens to the copy that still waits for the digest.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { Notification } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { OutboxEntry } from '../outbox/outbox-entry.ts'
 
-/** An alert as it was sent, with the group key and the way of the message. */
+/** An alert as it was sent, with the group key and the path of the message. */
 interface SentAlert extends Pick<Notification, 'groupKey' | 'path'> {
   readonly alert: Alert
 }
@@ -24,8 +24,7 @@ export function afterSending<Entry extends OutboxEntry>(
   // A group's own message replaces whatever was held for that group. An entry that was held for another group stays.
   if (sent.path.kind !== 'digest') return (source?.groupKey ?? sent.groupKey) === sent.groupKey ? undefined : entry
   if (isCoveredBy(entry.alert, sent.alert, now)) return undefined
-  // The entry is newer than what the other digest has sent, so the entry stays. If that digest sent a resolution, the
-  // alert is new to the integration again.
+  // Another digest has sent an older state, so the entry stays. If that was a resolution, the alert is new again.
   const isNew = isResolvedAt(sent.alert, now)
   return source === undefined || source.isNew === isNew ? entry : { ...entry, source: { ...source, isNew } }
 }

@@ -38,19 +38,17 @@ export function withoutKnownAlerts(digest: Notification, fallback: Destination, 
     ({ envelope }) => (hasMessage(envelope.groupKey) ? 'passedOn' : 'unsent'),
   )
   const coming = path.fallbacks.length === 0 ? unsent.filter(isUndelivered) : []
-  // The fallback may also have got the alerts from this window's digests for the receiver's other integrations. These
-  // digests may have left the queue, so their keys are computed.
+  // A receiver with Slack and mail has two digests for one window, and the fallback may have got the other one. That
+  // may have left the queue, so its key is computed.
   const part = groupKey.slice(digestEnvelope(digestOf, dueAt).groupKey.length)
   const ofWindow = loops
     .targetsOf({ ...digest, receiver, digestOf: undefined }, undefined)
     .map(({ integration }) => digestEnvelope(integration, dueAt).groupKey + part)
   const digestKeys = [groupKey, ...ofWindow, ...siblings.map(({ envelope }) => envelope.groupKey)]
   const isKnown = (alert: Alert): boolean =>
-    // A digest never sends a resolution to the fallback of a step. If the fallback got the alert, the resolution
-    // follows the message that had the alert.
+    // A step's fallback is not woken for a resolution. If it got the alert, it gets the resolution under that key.
     (isResolvedAt(alert, now) && isForStep(alert)) ||
-    // If the fallback got this episode with an earlier digest, the resolution is sent under the key of that earlier
-    // digest.
+    // The fallback got `DiskFull` with the digest of 10:00. The resolution goes under that key, not that of 10:10.
     (isResolvedAt(alert, now) && passedOn.some((other) => heldStart(alert, other) === heldStart(alert, own))) ||
     coming.some(({ entries }) => entries.has(alert.labels.fingerprint)) ||
     [...groupsOf(alert, own), ...digestKeys].some((key) => hasAlert(key, alert))
@@ -58,13 +56,12 @@ export function withoutKnownAlerts(digest: Notification, fallback: Destination, 
   const unknown = listed.filter((alert) => !isKnown(alert))
   if (!hasMessage(groupKey)) return withListedAlerts(digest, unknown)
 
-  // The fallback already got this digest. Send it again only for a firing alert that the fallback lacks, and that no
-  // flush of a group would send.
+  // The fallback already got this digest. It gets it again only if a firing alert has been added since, which the
+  // alert's group counts as delivered and will not send.
   const waitsHere = (status: DeliveryStatus): boolean =>
     status.state === 'held' &&
     isOpen(status) &&
-    // At the fallback of a fallback, the alert may wait in any digest, because the first fallback was handed the alert
-    // with only one of the digests.
+    // The first fallback got the alert with only one of several digests, so for a second fallback any digest counts.
     (status.digestKey === groupKey || path.fallbacks.length > 0)
   const inGroup = statuses.byGroup(digestOf)
   const missed = unknown.filter(
@@ -89,9 +86,7 @@ function groupsOf({ labels }: Alert, digest: QueuedNotice | undefined): readonly
   return digest?.entries.get(labels.fingerprint)?.flatMap(({ source }) => source?.groupKey ?? []) ?? []
 }
 
-/**
- * Returns the start of the episode that a digest holds for an alert. Undefined if the digest does not hold the alert.
- */
+/** Returns the `startsAt` of an alert as a digest holds it. Undefined if the digest does not hold the alert. */
 function heldStart({ labels }: Alert, digest: QueuedNotice): Instant | undefined {
   return digest.entries.get(labels.fingerprint)?.[0]?.alert.startsAt.at
 }
@@ -102,7 +97,7 @@ function heldStart({ labels }: Alert, digest: QueuedNotice): Instant | undefined
  */
 interface FallbackState {
   readonly hasMessage: (key: string) => boolean
-  /** Whether every integration has got the present state of the alert. */
+  /** Whether every integration has got the current state of the alert. */
   readonly hasAlert: (key: string, alert: Alert) => boolean
 }
 
@@ -123,16 +118,15 @@ function readFallback(
   return {
     hasMessage: (key) => targetsOf(key).every(({ last }) => last !== undefined),
     hasAlert(key, alert) {
-      // For a resolution, use `updatedAt` if it is earlier than `endsAt`. An alert that the store has forgotten gets
-      // the present time as its end, so no message would be recent enough.
+      // An alert that the store has forgotten ends "now", which no message is newer than. So `updatedAt` is used too.
       const [alertStatus, since] = isResolvedAt(alert, redirected.now)
         ? ['resolved', Math.min(alert.endsAt.at, alert.updatedAt.at)]
         : ['firing', alert.startsAt.at]
       return (known.get(key) ?? targetsOf(key)).every(({ deliveryStatusOf, last }) => {
         const status = deliveryStatusOf(alert.labels)
         if (status.state === 'none' || status.alertStatus !== alertStatus) return false
-        // The receipt of a resolution has no time if a message before the last one reported it. Use the time of the
-        // last message instead.
+        // A resolution has no time if an earlier message than the last has reported it. The last one's time is used
+        // then.
         return (status.at ?? (alertStatus === 'resolved' && last ? last.at : 0)) >= since
       })
     },

@@ -28,10 +28,7 @@ import { type EpisodeStart, episodeStarts, episodeStartsAfterFallback } from './
  */
 const gracePeriod: Duration = 10 * second
 
-/**
- * If alerts resolve before a receiver has accepted them, the receiver counts as failing for this long, or until it
- * accepts a message.
- */
+/** If alerts resolve before a receiver has accepted them, it counts as failing for this long, or until a success. */
 const failureMemory: Duration = hour
 
 export interface FallbacksOptions extends DeliverySources {
@@ -40,13 +37,10 @@ export interface FallbacksOptions extends DeliverySources {
   readonly queue: Pick<QueuedNotices, 'get' | 'digestsOf'>
 }
 
-/** A notification as it goes to its receiver or to a fallback. */
+/** A notification as it goes to its receiver or to a fallback, and the state of the integrations there. */
 export interface DestinationStatus {
   readonly notification: Notification
-  /**
-   * For a fallback that is about to stand in: the latest time at which it will do so, unless the failing receiver
-   * recovers.
-   */
+  /** For a fallback that is about to be notified: when that happens at the latest, unless the receiver recovers. */
   readonly dueAt: Instant | undefined
   readonly targets: readonly Recipient[]
   /** True for a fallback that was notified of the group, and that a reload or a handover has replaced since. */
@@ -70,8 +64,8 @@ interface Undelivered {
   wasFiring: boolean
   timer: Timer | undefined
   /**
-   * The time at which the timer fires. If `#standIn` found nothing to send, this is the expected time of the check
-   * after the next flush.
+   * The time at which the timer fires. If `#notifyFallback` found nothing to send, this is the expected time of the
+   * check after the next flush.
    */
   checkAt: Instant
 }
@@ -89,8 +83,8 @@ export class Fallbacks implements DeliveryLayer {
   /** The values of `Undelivered.since` by `outageKey`, so that restarts do not postpone a fallback. */
   readonly #saved: RecordCollection<Instant>
   /**
-   * The time since which each receiver has been failing. It is kept after the undelivered alerts have resolved.
-   * Otherwise, alerts that fire for less than `fallback_after` would never reach a fallback.
+   * Since when each receiver has been failing. With `fallback_after: 5m`, `DiskFull` fires undelivered from 10:00 to
+   * 10:03, and again from 10:04. This time is kept in between, so the fallback is notified at 10:05, and not never.
    */
   readonly #failingSince: RecordCollection<Instant>
   /**
@@ -132,8 +126,8 @@ export class Fallbacks implements DeliveryLayer {
     const fallback = this.#fallbackOf(notification)
     const accepted = this.#options.loops.notify(notification, group)
     const redirected = this.#redirected.get(group)
-    // Drop the resolutions that still wait for a fallback, because they may be outdated. This flush hands over again
-    // those that are still true.
+    // A resolution that waits for the fallback is outdated if its alert fires again. Otherwise, this flush sends it
+    // anew.
     if (redirected && !this.#outages.get(notification.receiver)?.groups.has(group)) this.drop(redirected)
     if (fallback === undefined) return accepted
     this.#watch(notification, group, fallback)
@@ -147,10 +141,9 @@ export class Fallbacks implements DeliveryLayer {
   }
 
   /**
-   * Returns the address of a notification, followed by the addresses of its receiver's fallbacks, and of their
-   * fallbacks.
-   * @param group if it is given, the addresses also say which attempts are under way, and when a fallback will stand in
-   * @param failed only for the recursion: the address of the receiver for which this receiver is a fallback
+   * Returns the notification's receiver, followed by its fallback, the fallback of that, and so on.
+   * @param group if it is given, the result also says which attempts are under way, and when a fallback is due
+   * @param failed only for the recursion: the receiver for which this receiver is a fallback
    */
   destinationsOf(
     notification: Notification,
@@ -177,8 +170,7 @@ export class Fallbacks implements DeliveryLayer {
     if (fallback === undefined) return [own, ...retired]
     const undelivered =
       group && !this.#outages.get(receiver)?.groups.has(group) ? this.#undelivered.get(group) : undefined
-    // A fallback gets a `dueAt` only if there is something to send to it. After a restart, it may have got everything
-    // already.
+    // After a restart, the fallback may have got everything already. It then has no `dueAt`.
     const after =
       undelivered && this.#isNeeded(fallback.notification) ? this.#fallbackOf(notification)?.after : undefined
     const dueAt =
@@ -186,10 +178,7 @@ export class Fallbacks implements DeliveryLayer {
     return [own, { ...fallback, dueAt }, ...further, ...retired]
   }
 
-  /**
-   * Finds the alerts that have resolved and fired again while the receiver of a group or its fallback was down, so that
-   * `withDeliveryHints` has them sent.
-   */
+  /** Finds the alerts that have fired again while the receiver or its fallback was down: see new-episodes.ts. */
   episodeStartsOf(notification: Notification): readonly EpisodeStart[] {
     const { path, receiver } = notification
     const failed = fallbackFor(path)
@@ -208,7 +197,7 @@ export class Fallbacks implements DeliveryLayer {
 
   drop(group: GroupHandle): void {
     this.#options.loops.drop(group)
-    this.#standDown(group)
+    this.#dropFallback(group)
   }
 
   release(group: GroupHandle): void {
@@ -230,7 +219,7 @@ export class Fallbacks implements DeliveryLayer {
     this.#undelivered.clear()
   }
 
-  /** A fallback that is a rota can lead back to a receiver that has failed, which is skipped. */
+  /** If `day-shift` has a rota as its fallback, and is on call there itself, that fallback is skipped. */
   #fallbackOf({ receiver, path }: Destination): CurrentFallback | undefined {
     const fallback = this.#fallbacks.get(receiver)
     const isCircle =
@@ -238,7 +227,7 @@ export class Fallbacks implements DeliveryLayer {
     return isCircle ? undefined : fallback
   }
 
-  /** An incident that is open under the key without the member goes on under that key. */
+  /** Before version 0.5, keys did not name a rota's member. An incident from then keeps its key. */
   #toFallback(destination: Destination): Destination | undefined {
     const { receiver, isMember } = this.#fallbackOf(destination) ?? {}
     if (receiver === undefined) return undefined
@@ -248,10 +237,7 @@ export class Fallbacks implements DeliveryLayer {
       : { path: toFallbackOf(destination.path, destination.receiver, receiver), receiver }
   }
 
-  /**
-   * Returns the fallbacks of a receiver that have got the notification's group or passed it on, apart from the present
-   * one.
-   */
+  /** Returns the fallbacks that have got this group from this receiver, and have been replaced since. */
   #retiredFallbacks(
     { path, groupKey, receiver }: Notification,
     current: Destination | undefined,
@@ -300,10 +286,7 @@ export class Fallbacks implements DeliveryLayer {
     return undelivered
   }
 
-  /**
-   * Drops the outdated notifications that wait for a group's fallbacks. They would otherwise be retried during the next
-   * notification's grace period.
-   */
+  /** An alert no longer fires. Drops the retries to the fallbacks, which still have it as firing. */
   #stopRetries(group: GroupHandle): void {
     for (let handle = this.#redirected.get(group); handle; handle = this.#redirected.get(handle))
       this.#options.loops.drop(handle)
@@ -321,13 +304,11 @@ export class Fallbacks implements DeliveryLayer {
     const fallback = this.#fallbackOf(notification)
     undelivered.timer = undefined
     if (fallback === undefined) return
-    // The notification may have been delivered meanwhile: by another instance, or by a person who sent its dead letter
-    // again.
+    // Another instance, or a person who has sent the dead letter again, may have delivered the notification.
     if (!this.#isNeeded(notification)) {
       this.#updateFailingSince(notification, undelivered)
-      this.#standDown(group)
-      // Send the fallback its resolutions now. `#delivered` would wait for the receiver's loop, which may be backing
-      // off.
+      this.#dropFallback(group)
+      // Sends the fallback its resolutions now, because the receiver's own loop may back off for another minute.
       void this.#sendResolved(notification, group)
       return
     }
@@ -335,7 +316,8 @@ export class Fallbacks implements DeliveryLayer {
     const key = outageKey(notification)
     if (this.#saved.get(key) === undefined) void this.#saved.set(key, since, { expiresAt: now + fallback.after + hour })
     const dueAt = since + fallback.after
-    if (now >= dueAt || this.#outages.has(notification.receiver)) void this.#standIn(undelivered, group, fallback)
+    if (now >= dueAt || this.#outages.has(notification.receiver))
+      void this.#notifyFallback(undelivered, group, fallback)
     else this.#checkAt(Math.min(dueAt, now + gracePeriod), undelivered, group)
   }
 
@@ -345,20 +327,19 @@ export class Fallbacks implements DeliveryLayer {
       !isNeedlessDigest(notification, this.#options) &&
       loops
         .targetsOf(notification, undefined)
-        // Skip an integration to which this instance has since sent a newer state, which happens if a person sends a
-        // dead letter again.
+        // A dead letter that a person has sent since the flush had a newer state, so that integration needs nothing.
         .filter(({ last }) => last === undefined || last.receivedAt !== undefined || last.flushedAt <= notification.now)
         .some((target) => loops.updateFor(notification, target)?.alerts.length)
     )
   }
 
-  #standDown(group: GroupHandle): void {
+  #dropFallback(group: GroupHandle): void {
     this.#unwatch(group)
     const redirected = this.#redirected.get(group)
     if (redirected !== undefined) this.drop(redirected)
   }
 
-  async #standIn(undelivered: Undelivered, group: GroupHandle, fallback: Fallback): Promise<void> {
+  async #notifyFallback(undelivered: Undelivered, group: GroupHandle, fallback: Fallback): Promise<void> {
     const { clock, bus, currentState } = this.#options
     const preparing = prepareWithGroup(undelivered.notification, currentState)
     if (preparing !== undefined) await preparing
@@ -393,16 +374,12 @@ export class Fallbacks implements DeliveryLayer {
     const undelivered = this.#undelivered.get(group)
     if (undelivered !== undefined) this.#updateFailingSince(notification, undelivered)
     if (undelivered?.notification === notification) this.drop(group)
-    // The accepted notification is not the latest, so the receiver is slow but not failing. `fallback_after` counts
-    // from now again.
+    // The receiver has accepted an earlier flush, so it is only slow. `fallback_after` counts from now again.
     else if (undelivered !== undefined) undelivered.since = this.#options.clock.now()
     return this.#sendResolved(notification, group)
   }
 
-  /**
-   * Records whether the receiver is failing. Only an accepted message counts as a recovery. Alerts that resolve unsent
-   * do not.
-   */
+  /** Records whether the receiver is failing. It has recovered only if it has accepted a message. */
   #updateFailingSince(notification: Notification, { since, wasFiring }: Undelivered): void {
     const { receiver } = notification
     const known = this.#failingSince.get(receiver)
@@ -421,8 +398,8 @@ export class Fallbacks implements DeliveryLayer {
   }
 
   /**
-   * Sends the receiver's fallback, and the fallbacks of that, the resolutions that they are owed. Resolves with true if
-   * nothing is left to deliver.
+   * Sends the receiver's fallback, and the fallbacks of that, their pending resolutions. Resolves with true if nothing
+   * is left to deliver.
    */
   async #sendResolved(flushed: Notification, group: GroupHandle): Promise<boolean> {
     const { currentState, clock } = this.#options
@@ -432,8 +409,7 @@ export class Fallbacks implements DeliveryLayer {
     if (destination === undefined) return true
     await prepareWithGroup(flushed, currentState)
     const next = addressedTo(recheckNotification(flushed, currentState, clock.now()), destination)
-    // While another alert of the group fires and is suppressed, no resolution is sent, so the group must keep its
-    // resolved alerts.
+    // db-1 has resolved while db-2 fires under a silence. Nothing is sent yet, so the group must keep db-1.
     if (flushed.notifyResolvedWhenMuted && next.alerts.length === 0) return false
     const handle = this.#handleFor(next, group)
     const results = [...sendResolutions(next, handle, this.#options), this.#sendResolved(next, handle)]
@@ -482,7 +458,7 @@ function outageKey({ path, receiver }: Notification): string {
   return keyOf(toFallbackOf(path, receiver))
 }
 
-/** Leaves out the resolved alerts that the group keeps for others, and that its flush has therefore not passed on. */
+/** Leaves out resolved alerts that the flush has not passed on: the group may keep them for a retired path. */
 function withoutEarlierResolutions(rechecked: Notification, flushed: Notification): Notification {
   const passed = new Set(flushed.alerts.map(({ labels }) => labels.fingerprint))
   const isEarlier = (alert: Alert): boolean =>

@@ -1,30 +1,24 @@
-// An alert may resolve and fire again while a receiver is down. The fallback gets the resolution, but the receiver
-// still has the alert as firing, and so would not be notified of the new episode. The last message that a person sees
-// would say "resolved". The same can happen with the two roles swapped. These functions find such alerts, so that the
-// notification is sent again. They are pure.
+// The receiver gets `DiskFull` at 10:00, and goes down. The fallback gets the resolution at 10:30. At 11:00, the
+// receiver is back and `DiskFull` fires again. The receiver still has it as firing, so nothing would be sent, and the
+// last message would say "resolved". The roles can also be swapped. These pure functions find such alerts.
 
 import type { Alert } from '../../../model/alert.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { LastNotification } from '../../notification-log/last-notification.ts'
 import type { Recipient } from '../retries/delivery-loops.ts'
 
-/** Returns the start of an alert's present episode, or 0 if no message about an earlier one is in the way. */
+/** Returns when an alert has fired again, if a message from before then is outdated. Otherwise returns 0. */
 export type EpisodeStart = (alert: Alert) => Instant
 
 /**
- * Returns a function that gives the start of an alert's present episode. A message to a fallback before that time was
- * about an earlier episode. The function returns 0, so that nothing is sent again, if `last` is missing or lists the
- * alert as firing.
+ * For a message to a fallback: finds the alerts whose resolution the receiver has got.
  * @param last the log entry of one of the receiver's integrations
  */
 export function episodeStarts(last: LastNotification | undefined): EpisodeStart {
   return ({ labels, startsAt }) => (last && last.statusOf(labels) !== 'firing' ? Math.min(startsAt.at, last.at) : 0)
 }
 
-/**
- * Like `episodeStarts`, with the roles swapped: finds the resolutions that an integration of a fallback got, so that
- * the receiver is notified again.
- */
+/** For a message to the receiver: finds the alerts whose resolution an integration of its fallback has got. */
 export function episodeStartsAfterFallback({ deliveryStatusOf, last }: Recipient): EpisodeStart {
   return ({ labels, startsAt }) => {
     const status = deliveryStatusOf(labels)

@@ -1,5 +1,5 @@
 // Delivers Tocsin's own notices, including digests. Every instance of a cluster flushes each notice like a group: the
-// instance reads the present state, and passes the result to its delivery loops. The turns and the notification log
+// instance reads the current state, and passes the result to its delivery loops. The turns and the notification log
 // then ensure that only one instance sends the notice.
 
 import { directPath } from '../../../model/delivery-path.ts'
@@ -111,7 +111,7 @@ export class Outbox {
     const { clock, bus, windowEnd } = this.#options
     const { groupKey, receiver, dueAt, digestOf } = notice.envelope
     if (notice.entries.size === 0) {
-      // Without `drop`, a digest that is waiting for another attempt to finish would still be tried once.
+      // `release` alone would still allow one attempt, if the digest is waiting in a queue.
       this.#options.delivery.drop(notice)
       this.#release(notice)
       bus.emit({ type: 'notice ended', groupKey })
@@ -169,8 +169,7 @@ export class Outbox {
     const circumstances = { now, externalURL: this.#options.externalURL(), flush: schedule.flushes + 1 }
     const [first] = listed
     if (first === undefined || finished.length > 0) {
-      // If alerts remain, drop only the waiting attempt. `delivery.drop` would also reset the time until the fallback
-      // stands in.
+      // If alerts remain, only the waiting attempt is dropped. `delivery.drop` would also restart `fallback_after`.
       if (first === undefined) delivery.drop(notice)
       else this.#options.loops.drop(notice)
       if (digestOf && lost.length > 0)

@@ -313,9 +313,7 @@ test('an integration that throws fails only this notification', async () => {
 })
 
 describe('while all places of the service are taken', () => {
-  /**
-   * 64 groups whose attempts hang, and one more that waits for a place. `release` lets the hanging attempts succeed.
-   */
+  /** 64 groups whose attempts hang, and one more that waits for a slot. `release` lets the hanging attempts succeed. */
   async function setUpBusy() {
     const hanging: ((result: SendResult) => void)[] = []
     const busy = setUp(() => (hanging.length < 64 ? new Promise((resolve) => hanging.push(resolve)) : accept()))
@@ -342,7 +340,7 @@ describe('while all places of the service are taken', () => {
     expect(sentAfterwards()).toEqual(['1 2'])
   })
 
-  test('a dropped notification is not sent, and its place is free for others', async () => {
+  test('a dropped notification is not sent, and its slot is free for others', async () => {
     const { notify, deliveries, group, first, release, sentAfterwards } = await setUpBusy()
     deliveries.drop(group)
     expect(await first).toBe(false)

@@ -7,15 +7,15 @@
 // - idle: there is nothing to deliver. `notify` starts the loop, which then goes to comparing.
 // - comparing: the loop compares the notification with the integration's entry in the notification log. If the
 //   integration has already been notified of everything, the loop settles the notification and goes back to idle. If
-//   there are alerts to send, the loop takes a place in the queue of the service and goes to sending. If the place has
-//   to wait, it goes to waiting or to paused. If there are no alerts to send but the log entry has to change, it goes
-//   to recording. It also goes to recording if a rate limit holds the alerts for a digest.
+//   there are alerts to send, the loop takes a slot in the queue of the service and goes to sending. If the slot has to
+//   wait, it goes to waiting or to paused. If there are no alerts to send but the log entry has to change, it goes to
+//   recording. It also goes to recording if a rate limit holds the alerts for a digest.
 // - awaiting its turn: in a cluster, another instance may have the turn to notify. After the wait, the loop compares
 //   again. By then, the notification log says whether another instance has notified.
 // - waiting: the loop waits in the queue of the service, for another loop's attempt with the same alerts, or until the
-//   present state of the alerts can be read. Then it compares again.
+//   current state of the alerts can be read. Then it compares again.
 // - paused: the loop waits in the queue of a service that is paused. That counts as a failed attempt, so the
-//   notification is reported as delayed, and another instance may take the turn. Once its place is admitted, the loop
+//   notification is reported as delayed, and another instance may take the turn. Once its slot is admitted, the loop
 //   compares again.
 // - sending: one attempt is under way. After a success, the loop goes to recording. After a failure that may be
 //   temporary, it goes to backing off. After any other failure, it gives up the notification and goes back to
@@ -52,23 +52,14 @@ export interface DeliveryLoopOptions extends Pick<DeliverySources, 'clock' | 'bu
   readonly random: () => number
 }
 
-/** What connects a loop to its integration and to the other loops. */
+/** The loop's integration, and what it shares with the other loops. */
 export interface LoopDependencies extends Pick<DeliverySources, 'turns'> {
   readonly integration: IntegrationRef
-  /**
-   * Returns the sender of the integration in the current configuration, or undefined if a reload has removed the
-   * integration.
-   */
+  /** Returns the integration's sender in the current configuration. Undefined if a reload has removed it. */
   readonly findSender: () => Sender | undefined
-  /**
-   * Returns another loop's attempt that is under way and may make this notification needless. This loop waits for that
-   * attempt to finish.
-   */
+  /** Returns an attempt of another loop that may send the same alerts, and for which this loop must wait. */
   readonly conflictingAttemptOf: (outgoing: Outgoing) => Promise<unknown> | undefined
-  /**
-   * One function for each loop of this integration whose back-off may be cut short. After a success, a loop calls them
-   * all, so those loops retry at once.
-   */
+  /** A function for each loop of this integration that is backing off. A success calls them all, so that they retry. */
   readonly backoffs: Set<() => void>
   /** Called with each attempt that has begun. */
   readonly onAttempt: (notification: Notification, attempt: Promise<unknown>) => void
@@ -119,10 +110,7 @@ export interface LoopActivity {
   readonly latest: Notification | undefined
   /** The attempt under way. */
   readonly attempt: { readonly notification: Notification; readonly since: Instant } | undefined
-  /**
-   * The time at which the loop retries after a failed attempt. Undefined unless the loop is backing off, or its service
-   * is paused.
-   */
+  /** When the loop retries. Undefined unless it is backing off, or its service is paused. */
   readonly nextAttempt: Instant | undefined
   /** Whether the notification is sent as soon as there is room for it. */
   readonly isQueued: boolean
@@ -151,7 +139,7 @@ export class DeliveryLoop {
   #wasHurried = false
   #running: Promise<void> = Promise.resolve()
   #attempt: Promise<unknown> | undefined
-  /** The place for which the loop has waited, until the loop has compared again. */
+  /** The queue slot for which the loop has waited, until it has compared again. */
   #admitted: QueueSlot | undefined
 
   constructor(options: DeliveryLoopOptions, dependencies: LoopDependencies) {
@@ -173,7 +161,7 @@ export class DeliveryLoop {
       this.#latest = { outgoing, settle, isStarted: false, attempts: 0, lastFailure: undefined }
       if (this.#state.name === 'idle') this.#running = this.#run(outgoing.key)
       else this.#delay(this.#latest, this.#lastError ?? 'an earlier notification was still being sent')
-      // The receiver may have recovered, and a new alert may be over before the back-off is.
+      // The back-off would last until 10:01, and a new alert fires only from 10:00:10 to 10:00:50. So try at once.
       if (this.#state.name === 'backing off' && !this.#state.isAsked) this.#state.end()
     })
   }
@@ -289,7 +277,7 @@ export class DeliveryLoop {
 
   /**
    * Compares, and enters the state that follows. Returns a promise that resolves when the loop has to compare again.
-   * @param admitted the place for which the loop has just waited
+   * @param admitted the slot for which the loop has just waited
    */
   #takeStep(pending: PendingNotification, admitted: QueueSlot | undefined): Promise<unknown> | undefined {
     const { outgoing } = pending
@@ -372,7 +360,7 @@ export class DeliveryLoop {
     if (checking !== undefined) await checking
   }
 
-  /** Enters the state `paused`. Leaves the place if the notification cannot wait. */
+  /** Enters the state `paused`. Leaves the queue if the notification may not be retried. */
   #waitDuringPause(slot: QueueSlot, { reason, error: cause, until }: Pause): void {
     const { bus, clock } = this.#options
     const pending = this.#latest
@@ -468,7 +456,7 @@ export class DeliveryLoop {
     if (pending.attempts === 1) this.#delay(pending, failure.error)
     const isReplaced = this.#latest !== pending
     if (isReplaced || this.#isCancelled) this.#giveUp(pending)
-    // If the service refuses this client, its queue has the back-off.
+    // If the service has refused the login, its queue is paused, which replaces this loop's back-off.
     if (this.#isCancelled || failure.isClientRefused) {
       this.#turn.fail(key, 0)
       return
@@ -477,7 +465,7 @@ export class DeliveryLoop {
     // back during the attempt.
     const took = this.#options.clock.now() - startedAt
     const backoff = this.#backoff.next(turns.failures(key)) - Math.max(0, took)
-    // A flush or a reload has come during the attempt.
+    // After a flush or a reload during the attempt, there is something new to try, so the loop does not wait.
     const pause = isReplaced || sender.isClosing ? 0 : backoff
     const asked = Math.min(failure.after ?? 0, maxPause)
     const wait = asked > 0 ? Math.min(Math.max(pause, asked), maxPause) : Math.max(0, pause)
@@ -553,8 +541,7 @@ export class DeliveryLoop {
   #giveUp(pending: PendingNotification, refused?: EventOf<'notification failed'>['refused']): void {
     this.#settle(pending, false)
     const { integration, findSender } = this.#dependencies
-    // Failures of an integration that a reload has removed are not reported, and that of a remainder is reported by
-    // whoever has asked for it.
+    // Nothing is reported for an integration that a reload has removed. For a `Remainder`, its caller reports.
     if (pending.lastFailure === undefined || findSender() === undefined || pending.outgoing.progress) return
     const { reason, error, payload } = pending.lastFailure
     const { attempts } = pending

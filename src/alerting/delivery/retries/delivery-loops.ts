@@ -38,7 +38,7 @@ export interface Target {
   readonly activity: LoopActivity | undefined
 }
 
-/** A `Target`, with the integration's receipt for each alert. */
+/** A `Target`, with the delivery status of each alert. */
 export type Recipient = Target & { readonly deliveryStatusOf: DeliveryStatusOf }
 
 export type DeliveryOptions = DeliveryLoopOptions & OutgoingSources & Pick<LoopDependencies, 'turns'>
@@ -56,9 +56,7 @@ export class DeliveryLoops implements DeliveryLayer {
   readonly #loops = new Map<GroupHandle, DeliveryLoop[]>()
   /** The integrations of the current configuration, by receiver. */
   #senders: ReadonlyMap<string, readonly Sender[]> = new Map()
-  /**
-   * The queues of their services, by `Service.key`. A reload keeps those that are still in use, but ends their pauses.
-   */
+  /** The queues of their services, by `Service.key`. A reload keeps those still in use, but ends their pauses. */
   #queues: ReadonlyMap<unknown, ServiceQueue> = new Map()
   /** Integrations of earlier configurations that still have attempts under way. */
   readonly #replacedSenders = new Set<Sender>()
@@ -71,7 +69,7 @@ export class DeliveryLoops implements DeliveryLayer {
   readonly #resends = new Map<string, Promise<unknown>>()
   /** The remainders of mails that are being retried, by the same keys. */
   readonly #remainders = new Map<string, Remainder>()
-  /** For each integration, the functions that cut short the back-off of its loops (`LoopDependencies.pauses`). */
+  /** For each integration, its `LoopDependencies.backoffs`. */
   readonly #backoffs = new Map<string, Set<() => void>>()
   /** The notifications that are being sent through a step, a rota or a fallback, by the keys of their groups. */
   readonly #indirectAttempts = new Map<string, readonly Notification[]>()
@@ -82,7 +80,7 @@ export class DeliveryLoops implements DeliveryLayer {
 
   /**
    * Replaces the integrations of all receivers. Attempts that are under way are finished through the previous
-   * integrations, unless they hang at an address that has changed.
+   * integrations, unless they hang at a URL that has changed.
    */
   replaceIntegrations(receivers: ReadonlyMap<string, readonly Integration[]>): void {
     const { clock, bus, random } = this.#options
@@ -149,10 +147,7 @@ export class DeliveryLoops implements DeliveryLayer {
     }))
   }
 
-  /**
-   * Returns the notifications of a group that are being sent through a step, a rota or a fallback. The log has no
-   * entries for them yet.
-   */
+  /** Returns the attempts of a group that are under way on indirect paths. The log has no entries for them yet. */
   indirectAttemptsOf(group: string): readonly Notification[] {
     return this.#indirectAttempts.get(group) ?? []
   }
@@ -191,8 +186,8 @@ export class DeliveryLoops implements DeliveryLayer {
     if (others.some((loop) => loop.isSending(key)) || this.#resends.has(key)) return 'it is being sent already'
     const handle = {}
     const loop = this.#loopFor(handle, integration)
-    // After a successful resend, the group's own retries switch to the present state of the alerts. Otherwise, a retry
-    // could report an alert as firing that the resend has just reported as resolved.
+    // The dead letter reports `DiskFull` as resolved at 10:03. The group's own retry from 10:00 still has it as firing,
+    // and must look up the current state before its next attempt.
     const resend = new DeadLetterAttempt(redelivery, this.#options, () => {
       for (const { latest } of others) if (latest?.key === key) latest.followAlerts()
     })
@@ -222,7 +217,7 @@ export class DeliveryLoops implements DeliveryLayer {
     const handle = {}
     const cancel = (): void => this.release(handle)
     this.#remainders.set(key, remainder)
-    // No other instance knows of the mail, and successes of other groups say nothing about its recipients.
+    // Only this instance has the mail, so it needs no turn. A success of another group does not end its wait either.
     const loop = this.#openLoop(handle, integration, { turns: soleTurns, backoffs: new Set() })
     const result = loop.notify(remainder).then(() => {
       if (this.#remainders.get(key) === remainder) this.#remainders.delete(key)
@@ -308,8 +303,8 @@ export class DeliveryLoops implements DeliveryLayer {
   }
 
   /**
-   * Returns the attempt that a notification must wait for: a resend or a remainder with the same key or, for a digest,
-   * any other message with one of its alerts.
+   * Returns the attempt that a notification must wait for, so that no alert is sent twice: that of a dead letter or a
+   * `Remainder` with the same key or, for a digest, any message with one of its alerts.
    */
   #conflictingAttemptOf({ key, integration, notification }: Outgoing): Promise<unknown> | undefined {
     const hasOthers = this.#resends.size + this.#remainders.size > 0

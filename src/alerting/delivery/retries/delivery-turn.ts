@@ -71,9 +71,7 @@ export class DeliveryTurn {
     this.#awaited = undefined
   }
 
-  /**
-   * Gives the turn back after the notification was dropped, so that the other instances do not wait for this instance.
-   */
+  /** Gives the turn back after the notification was dropped, so that the other instances do not wait for it. */
   release(key: string): void {
     if (this.#isMine) this.#turns.end(key)
     this.#isMine = false

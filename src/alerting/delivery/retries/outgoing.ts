@@ -1,5 +1,5 @@
-// A notification on its way to one integration. The delivery loop asks `Outgoing` what is left to send, so the loop
-// need not know whether the notification comes from a group, an escalation step or the outbox.
+// A notification for one integration, until it is delivered. The delivery loop asks `Outgoing` what is left to send, so
+// it need not know whether the notification comes from a group, an escalation step or the outbox.
 
 import type { AttemptResult } from '../../../integrations/integration.ts'
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
@@ -43,16 +43,13 @@ export interface OutgoingSources extends Pick<DeliverySources, 'clock' | 'bus' |
   readonly traceStage?: TraceStage | undefined
   /** Applies the receiver's rate limit. */
   readonly hold: HoldUpdate
-  /** Returns the integration's receipts for the alerts of a group. */
+  /** Returns the integration's delivery statuses for the alerts of a group. */
   readonly statusesOf: (groupKey: string, integration: IntegrationRef) => DeliveryStatusOf
-  /** Returns a notification with the present state of its alerts. */
+  /** Returns a notification with the current state of its alerts. */
   readonly refresh: (waiting: Notification) => Notification
   /** Returns a notification without the alerts that have been suppressed since its flush. */
   readonly withoutSuppressed: (waiting: Notification) => Notification
-  /**
-   * Returns a promise to await before calling `refresh` or `withoutSuppressed`, or undefined if they can answer quickly
-   * and completely now.
-   */
+  /** Returns a promise to await before `refresh` or `withoutSuppressed`, or undefined if they can answer now. */
   readonly prepare: (waiting: Notification) => Promise<unknown> | undefined
 }
 
@@ -62,10 +59,7 @@ export interface Comparison {
   readonly update: NotificationUpdate | undefined
   readonly last: LastNotification | undefined
   readonly isAcknowledged: boolean
-  /**
-   * Whether another instance has notified of all these alerts since the flush. If so, nothing is sent, because that
-   * instance may have sent newer states.
-   */
+  /** Whether another instance has sent newer states of the alerts: see `isOutdatedBy` and `justResolved`. */
   readonly isOutdated: boolean
   /** Whether resolutions are left for a later message (`awaitsLastResolution`). */
   readonly isPostponed: boolean
@@ -97,7 +91,7 @@ export class Outgoing {
   }
 
   /**
-   * Makes each further attempt send the present state of the alerts, as notices and digests always do. Without this,
+   * Makes each further attempt send the current state of the alerts, as notices and digests always do. Without this,
    * the retries of a group send the state of its last flush, as in Alertmanager.
    */
   followAlerts(): void {
@@ -120,9 +114,8 @@ export class Outgoing {
   }
 
   /**
-   * Call this when the notification has queued for its service. Leaves out the alerts that have been suppressed since
-   * the flush: in a storm, the silence or the inhibiting alert often comes while thousands of notifications queue.
-   * Returns a promise if there is anything to check.
+   * Call this after a wait in the service's queue. In a storm, a message from 10:00 may leave the queue at 10:04, after
+   * someone has silenced its alerts at 10:02. These are left out. Returns a promise if there is anything to check.
    */
   leaveQueue(): Promise<void> | undefined {
     const isRecent = this.#sources.clock.now() - this.#notification.now <= maxUncheckedAge
@@ -130,8 +123,8 @@ export class Outgoing {
   }
 
   /**
-   * Whether the loop should give up a retry. That is so on a route that escalates, once none of the notification's
-   * firing alerts fires any more. The next flush sends any resolutions that are owed.
+   * Whether to give up a retry on a route that escalates, because none of its alerts fires any more. `DiskFull` cannot
+   * be sent at 10:00, and resolves at 10:01. A retry at 10:02 would page for nothing.
    */
   isNeedless(isFailing: boolean): boolean {
     if (!this.#isEscalatingRetry(isFailing)) return false
@@ -178,8 +171,7 @@ export class Outgoing {
     const { bus, notificationLog } = this.#sources
     const { notification, integration } = this
     const { now, repeatInterval } = notification
-    // The entry is still needed, but no repeat has renewed it, for example because its alerts are acknowledged. Keep
-    // the entry from expiring.
+    // A repeat was due but is not sent, for example because the alerts are acknowledged. The entry must not expire.
     if (last !== undefined && last.at < now - repeatInterval) notificationLog.retain(this.key)
     const alerts = alertsFor(last, notification).map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
     if (alerts.length === 0) return true
@@ -196,10 +188,7 @@ export class Outgoing {
     return !isOutdated && !isPostponed
   }
 
-  /**
-   * Applies the receiver's rate limit. Returns undefined if the update may be sent now, and a promise if it is held
-   * (`HoldUpdate`).
-   */
+  /** Applies the receiver's rate limit: see `HoldUpdate`. */
   hold(update: NotificationUpdate): ReturnType<HoldUpdate> {
     return this.#sources.hold(update, this.#notification, this.integration)
   }
@@ -210,10 +199,7 @@ export class Outgoing {
   /** Called with the result of each attempt. */
   attempted(_result: AttemptResult): void {}
 
-  /**
-   * Writes an update to the notification log. Resolves when the entry is on disk, but also if the write fails or
-   * stalls.
-   */
+  /** Writes an update to the notification log. Resolves when it is on disk, or the write has failed or stalls. */
   record(
     { alerts, firing, resolved }: NotificationUpdate,
     { hasLinks }: Pick<Sender, 'hasLinks'>,
@@ -236,10 +222,7 @@ export class Outgoing {
     return endSpan === undefined ? written : written.then(() => endSpan(0))
   }
 
-  /**
-   * For the resend of a dead letter: the fingerprints of the alerts that the message must name. Undefined for any other
-   * notification.
-   */
+  /** For a dead letter that is sent again: the fingerprints of the alerts that the message must name. */
   protected unsent(): readonly string[] | undefined {
     return undefined
   }
@@ -254,8 +237,8 @@ export class Outgoing {
   }
 
   /**
-   * Returns the notification without the alerts that are no longer due at its step and that were never sent to the
-   * step. The log entry may list such alerts, because they were held for a digest.
+   * Leaves out the alerts that a step never got, and that are no longer due. db-1 is held for the step's digest at
+   * 10:15, so the log lists it. It is acknowledged at 10:16. The step's message about db-2 must not include it.
    */
   #withoutUnsent(): Notification {
     const { groupKey, alerts, now } = this.#notification
@@ -265,8 +248,8 @@ export class Outgoing {
     const isUnsent = ({ labels }: Alert): boolean =>
       notDue.has(labels.fingerprint) && !firingMessage(deliveryStatusOf(labels))
     const hasFiring = alerts.some((alert) => !isResolvedAt(alert, now) && !isUnsent(alert))
-    // The last resolutions stay: they close the group's incident, or else the rate limit drops them (`admissionOf`). A
-    // resend bypasses the rate limit.
+    // If nothing else fires, a resolved alert stays: it closes the step's incident, or else the rate limit drops it
+    // (`admissionOf`). A dead letter has no `mayRetry` and bypasses the rate limit, so there it is left out.
     const staysResolved = (alert: Alert): boolean =>
       this.mayRetry && isResolvedAt(alert, now) && !(hasFiring && isOnlyHeld(deliveryStatusOf(alert.labels)))
     return { ...this.#notification, alerts: alerts.filter((alert) => !isUnsent(alert) || staysResolved(alert)) }

@@ -10,10 +10,7 @@ import { Outgoing, type OutgoingSources } from './outgoing.ts'
 export interface Redelivery {
   readonly integration: IntegrationRef
   readonly notification: Notification
-  /**
-   * Returns the fingerprints of the alerts that the resend must name. It is a function because another instance may
-   * send some of these alerts while the resend awaits its turn.
-   */
+  /** Returns the fingerprints of the alerts that the message must name. Another instance may send some meanwhile. */
   readonly unsent: () => readonly string[]
   /** Called just before the attempt. Not called if no attempt is made. */
   readonly onAttempt: () => void

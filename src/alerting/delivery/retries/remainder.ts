@@ -1,5 +1,5 @@
-// What is left of a mail after its server has refused some recipients for now. The notification log already lists the
-// mail as sent, or else the other recipients would get it again. So a remainder neither reads nor writes the log.
+// What is left of a mail after its server has accepted it for ops@, and has deferred dba@ with a 450. The notification
+// log lists the mail as sent, or ops@ would get it again. So the retry for dba@ neither reads nor writes the log.
 
 import type { AttemptResult } from '../../../integrations/integration.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
@@ -18,9 +18,9 @@ export interface DeferredMail {
 
 export class Remainder extends Outgoing {
   override readonly progress: MailProgress
-  /** The back-off of a loop would be far too short for a recipient. */
+  /** `DeferredMails` retries after minutes. A loop's back-off of seconds is too short for greylisting. */
   override readonly mayRetry = false
-  /** That of the last attempt. */
+  /** The result of the last attempt. */
   result: AttemptResult | undefined
   readonly #unsent: ReadonlySet<string>
   #attempt: PromiseWithResolvers<void> | undefined

@@ -1,8 +1,8 @@
-// Makes attempts to send notifications through one integration, and limits how long each of them may take.
-// delivery-loop.ts decides whether and when to retry.
+// Makes attempts to send notifications through one integration, and limits how long each may take. delivery-loop.ts
+// decides whether and when to retry.
 //
-// Each attempt has a place in the queue of its service. A slow attempt leaves its place early, so that it does not
-// delay the notifications of other groups.
+// Each attempt holds a slot in the queue of its service. A slow attempt frees its slot early, so that it does not delay
+// the notifications of other groups.
 
 import type { AttemptResult, Integration, OnComposing } from '../../../integrations/integration.ts'
 import { errorMessage } from '../../../model/error-message.ts'
@@ -15,15 +15,12 @@ import type { Clock, Timer } from '../../../platform/event-loop/clock.ts'
 import type { QueueSlot, ServiceQueue } from './service-queue.ts'
 
 /**
- * Once this many attempts are under way, slow attempts keep their places. Otherwise, a service that hangs could use up
+ * Once this many attempts are under way, slow attempts keep their slots. Otherwise, a service that hangs could use up
  * all sockets of the process.
  */
 const maxUnderWay = 1024
 
-/**
- * An attempt may always take at least this long, even if the group is flushed again before that. Alertmanager has the
- * same minimum.
- */
+/** An attempt gets at least this long, even if the group's next flush comes earlier, as in Alertmanager. */
 const minTimeLimit: Duration = 10 * second
 
 export interface SenderOptions {
@@ -67,7 +64,7 @@ export class Sender {
   }
 
   /**
-   * Makes one attempt, and leaves the place that has been admitted for it. Never rejects.
+   * Makes one attempt, and then frees its queue slot. Never rejects.
    * @param attempt the number of this attempt, from 1
    */
   async attempt(delivery: Delivery, slot: QueueSlot, attempt: number): Promise<AttemptResult> {
@@ -106,8 +103,8 @@ export class Sender {
   }
 
   /**
-   * Call this at each reload with the sender that now has this one's place. If that has another address or login, slow
-   * attempts are aborted. A wrong URL may hang for all of `group_interval`, and the corrected one would have to wait.
+   * Call this at each reload with the sender that replaces this one. If that has another URL or login, slow attempts
+   * are aborted. Otherwise, a wrong URL that hangs from 10:00 would delay the corrected one until 10:05.
    */
   replaceWith(next: Sender): void {
     if (this.#integration.service === undefined || next.queue === this.queue) return
@@ -134,7 +131,7 @@ export class Sender {
   }
 
   /**
-   * Leaves the place of an attempt when it is slow, and aborts the attempt at its time limit. That limit, and the wait
+   * Frees the slot of an attempt when it is slow, and aborts the attempt at its time limit. That limit, and the wait
    * for an answer, count from when the message is composed. A mail about 5,000 alerts may take longer to compose than
    * `group_interval`, and would otherwise be begun again and again.
    */

@@ -1,6 +1,6 @@
 // The queue of one service, in which the attempts of all groups and receivers wait. It limits how many run at once, and
-// holds them all back while the service is paused. Only the service's own state causes a pause, so a refused message
-// delays no other.
+// holds them all back while the service is paused. A 429 with `Retry-After` or a refused login pauses the service. A
+// 400 for one message does not.
 
 import PQueue, { type Queue, type QueueAddOptions } from 'p-queue'
 import type { FailedAttempt } from '../../../integrations/integration.ts'
@@ -31,7 +31,7 @@ export class ServiceQueue {
   readonly #queue: PQueue<FairOrder, TaskOptions>
   /** The receivers that have had a success, the most recent last. */
   readonly #served = new Set<QueueKey>()
-  /** The waiting places that have not been woken for a pause. */
+  /** The waiting slots that have not been told of a pause yet. */
   readonly #unaware = new Set<QueueSlot>()
   #pause: Pause | undefined
   #pausedAt: Instant = 0
@@ -47,12 +47,12 @@ export class ServiceQueue {
     this.#queue = new PQueue({ concurrency: limit, queueClass: FairOrder.bind(undefined, this.#tasks) })
   }
 
-  /** The present pause. If the service refuses this client, it lasts until an attempt is let in. */
+  /** The current pause. After a refused login, it counts as lasting until an attempt has got another answer. */
   get pause(): Pause | undefined {
     return this.#pause
   }
 
-  /** Takes a place for one attempt. If there is room, the place is admitted before this method returns. */
+  /** Queues one attempt. If there is room, the slot is admitted before this method returns. */
   enter(receiver: string): QueueSlot {
     const slot = new QueueSlot(this)
     const admit = (): Promise<void> | undefined => {
@@ -65,8 +65,8 @@ export class ServiceQueue {
   }
 
   /**
-   * Learns the state of the service from an attempt. Call this before the attempt's place is left.
-   * Returns the length of the pause that this begins, if it does.
+   * Call this with the result of each attempt, before its slot is freed. If a failure pauses the service, returns for
+   * how long.
    * @param failure undefined after a success
    */
   report(receiver: string, failure: FailedAttempt | undefined): Duration | undefined {
@@ -89,8 +89,8 @@ export class ServiceQueue {
   }
 
   /**
-   * Call this when an attempt has become slow. Further probes might hang too, one after the other, so all attempts may
-   * go.
+   * Call this when an attempt hangs. After a pause, attempts would go one at a time and might each hang for 10 s, so
+   * the full limit applies again.
    */
   reportSlow(): void {
     this.isUnresponsive = true
@@ -104,8 +104,7 @@ export class ServiceQueue {
     if (!this.#queue.isPaused) return
     this.#timer?.cancel()
     if (!this.#pause?.isClientRefused) this.#pause = undefined
-    // A service may take only one message between two pauses. That one goes to the receiver that has gone longest
-    // without.
+    // A service may accept only one message between two pauses. It goes to the receiver whose last success is oldest.
     for (const receiver of this.#served) this.#tasks.moveToBack(receiver)
     this.#queue.start()
   }
@@ -128,7 +127,7 @@ export class ServiceQueue {
     const { isPaused } = this.#queue
     const now = this.#clock.now()
     const until = now + length
-    // Late answers to the attempts that were under way must not make it last longer than that.
+    // Attempts that were under way may each answer 429 later. They extend the pause to `maxPause` at most.
     if (isPaused && (until <= (this.#pause?.until ?? 0) || until > this.#pausedAt + maxPause)) return undefined
     if (!isPaused) this.#pausedAt = now
     this.#queue.pause()
@@ -143,7 +142,7 @@ export class ServiceQueue {
   }
 }
 
-/** A place in the queue of a service. Once it is admitted, it counts towards the limit until it is left. */
+/** One attempt's slot in the queue of a service. Once admitted, it counts towards the limit until `leave`. */
 export class QueueSlot {
   readonly queue: ServiceQueue
   #state: 'waiting' | 'admitted' | 'left' = 'waiting'
@@ -162,7 +161,7 @@ export class QueueSlot {
     return this.#state === 'admitted'
   }
 
-  /** Resolves when the place is admitted or left, or when a pause has begun. */
+  /** Resolves when the slot is admitted or left, or when a pause has begun. */
   changed(): Promise<void> {
     return new Promise((resolve) => {
       this.#wake = resolve
@@ -176,7 +175,7 @@ export class QueueSlot {
     this.wake()
   }
 
-  /** Only for the queue. The result resolves when the place is left. */
+  /** Only for the queue. The result resolves when the slot is left. */
   admit(): Promise<void> | undefined {
     if (this.#state === 'left') return undefined
     this.#state = 'admitted'

@@ -1,6 +1,6 @@
 // Sends the notifications for a rota to the member that is on call. To the rest of the delivery, a member is an
 // ordinary receiver, so the notification log, rate limits and fallbacks are the member's own. `RetiredPaths` closes the
-// incident of a former member.
+// incident of a member who has gone off call.
 
 import type { Alert } from '../../../model/alert.ts'
 import { type Destination, idOf, isFromOutbox } from '../../../model/delivery-path.ts'
@@ -21,7 +21,7 @@ export interface RotaDeliveryOptions extends Pick<DeliverySources, 'bus' | 'noti
 /** A notification for a receiver that is no rota passes unchanged to `Fallbacks`. */
 export class RotaDelivery implements DeliveryLayer {
   readonly #options: RotaDeliveryOptions
-  /** For each group of a rota, the handles under which it is delivered to the members, by `idOf`. */
+  /** For each group of a rota, a `GroupHandle` for each member, by `idOf`. */
   readonly #handles = new Map<GroupHandle, Map<string, { readonly groupKey: string }>>()
 
   constructor(options: RotaDeliveryOptions) {
@@ -36,8 +36,8 @@ export class RotaDelivery implements DeliveryLayer {
     if (receiver === undefined) return notification
     // The key of a notice names its receiver already.
     if (isFromOutbox(path)) return { ...notification, receiver }
-    // An incident that is open under the key without the member goes on under that key, so an upgrade pages no one
-    // again.
+    // Before version 0.5, keys did not name the member. An incident from then keeps its key, so that the upgrade pages
+    // no one again.
     const member = notificationLog.isOpen({ path: { ...path, rota: { name } }, receiver }) ? undefined : receiver
     return addressedTo(notification, { path: { ...path, rota: { name, member } }, receiver })
   }
@@ -47,39 +47,36 @@ export class RotaDelivery implements DeliveryLayer {
     const current = this.toOnCall(notification)
     if (current === notification && !this.#handles.has(group)) return fallbacks.notify(notification, group)
     const handle = current === notification ? group : this.#handleFor(current, group)
-    // What still waits for a former member is outdated.
+    // A retry for the day shift must not page it after the night shift has come on call.
     for (const other of [group, ...this.#handlesOf(group)]) if (other !== handle) fallbacks.drop(other)
     return fallbacks.notify(current, handle)
   }
 
-  /** Returns the addresses of whoever is on call and of that receiver's fallbacks. See `Fallbacks.destinationsOf`. */
+  /** Returns whoever is on call, followed by that receiver's fallbacks. See `Fallbacks.destinationsOf`. */
   destinationsOf(notification: Notification, group?: GroupHandle): readonly DestinationStatus[] {
     const current = this.toOnCall(notification)
     const handle = current === notification ? group : group && this.#handles.get(group)?.get(idOf(current))
     return this.#options.fallbacks.destinationsOf(current, handle)
   }
 
-  /** Returns where a notification may go now: to whoever is on call, and to the present fallbacks of that receiver. */
+  /** Returns where a notification may go now: to whoever is on call, and to the current fallbacks of that receiver. */
   inUse(notification: Notification): readonly Destination[] {
     return this.#options.fallbacks.chainOf(this.toOnCall(notification))
   }
 
-  /** Returns the integrations of `destinationsOf`, without those of former fallbacks. */
+  /** Returns the integrations of `destinationsOf`, without those of retired fallbacks. */
   recipientsOf(notification: Notification, group?: GroupHandle): readonly Recipient[] {
     return this.destinationsOf(notification, group).flatMap(({ targets, isRetired }) => (isRetired ? [] : targets))
   }
 
-  /** Returns the alerts of a notification whose resolution is owed to any of its recipients. */
+  /** Returns the alerts of a notification that any of its recipients has as firing. */
   openAlerts(notification: Notification): ReadonlySet<Alert> {
     const recipients = this.recipientsOf(notification)
     const { alerts, now } = notification
     return new Set(alerts.filter((alert) => recipients.some((each) => isResolutionPending(each, alert, now))))
   }
 
-  /**
-   * Returns when the member that a notification goes to has come on call. Undefined for any other receiver, including a
-   * fallback.
-   */
+  /** Returns when the notification's member has come on call. Undefined for a plain receiver or a fallback. */
   dutyStartOf(notification: Notification): Instant | undefined {
     const { path, receiver, now } = notification
     const duty = path.fallbacks.length === 0 ? this.#options.rotas.dutyAt(namedReceiver(notification), now) : undefined

@@ -92,9 +92,7 @@ export class PostedAlertParser {
     return problem === undefined ? { ok: true, value: alerts } : { ok: false, response: problem }
   }
 
-  /**
-   * Returns an error message when a field has the wrong type. Fields are checked in the order in which Go decodes them.
-   */
+  /** Returns an error message when a field has the wrong type. Fields are checked in Go's order. */
   #parseAlert(object: JsonObject, timestamps: TimestampCache): PostedAlert | string {
     const annotations = this.#parseLabelSet(object.annotations, 'keep')
     if (annotations === undefined) return stringMapError(asObject(object.annotations), '.annotations')
@@ -154,9 +152,7 @@ function sizeOf({ labels, annotations }: PostedAlert): number {
   return Math.max(24, 8 + labels.size + annotations.size)
 }
 
-/**
- * Returns false when the name of a known field is written in another case, such as `startsat`. Go accepts such names.
- */
+/** Returns false if a known field's name is in another case, such as `startsat`. Go accepts such names. */
 function hasExactNames(object: JsonObject): boolean {
   for (const key in object) {
     if (!fieldNames.has(key) && fieldsByLowerCase.has(key.toLowerCase())) return false

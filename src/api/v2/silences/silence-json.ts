@@ -26,9 +26,7 @@ function matcherJson({ type, name, value }: Matcher): string {
   return `{"isEqual":${isEqual},"isRegex":${isRegex},"name":${goJsonString(name)},"value":${goJsonString(value)}}`
 }
 
-/**
- * Formats a time in UTC, even when the client used another time zone. Alertmanager stores the times of silences in UTC.
- */
+/** Formats a time in UTC, even if the client used another time zone, as Alertmanager does for silences. */
 function utcMillis(timestamp: Timestamp): string {
   return formatMillis(timestamp.text.endsWith('Z') ? timestamp : timestampOf(timestamp.at))
 }

@@ -42,9 +42,7 @@ export class NoTocsinError extends ApiError {
   }
 }
 
-/**
- * Sends requests to one server, until the time limit of the command. Disposing of the client closes its connections.
- */
+/** Sends requests to one server, until the time limit of the command. Disposing of it closes its connections. */
 export class ApiClient implements AsyncDisposable {
   readonly #base: URL
   #headers: Readonly<Record<string, string>>

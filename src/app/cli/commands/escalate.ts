@@ -14,7 +14,7 @@ import { printList } from '../output/terminal.ts'
 import { matcherMode, userName } from '../read-arguments.ts'
 import { singleLine } from './single-line.ts'
 
-/** A step may wait five seconds for the message to the first line. */
+/** A step may wait five seconds for the message to the route's receiver. */
 const patience: Duration = 10 * second
 
 /** The delivery is followed for this many alerts. Each of them takes a request. */

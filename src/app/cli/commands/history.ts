@@ -104,9 +104,7 @@ class HistoryPrinter {
     this.#conditions = conditions
   }
 
-  /**
-   * Returns the latest entries, oldest first. Each call has a connection of its own, so that --timeout applies to each.
-   */
+  /** Returns the latest entries, oldest first. Each call has its own connection, so that --timeout applies to each. */
   async read(range: Parameters, limit: number): Promise<readonly WireHistoryEntry[]> {
     await using api = await connect(this.#invocation)
     const entries: WireHistoryEntry[] = []

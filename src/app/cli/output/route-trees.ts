@@ -71,9 +71,7 @@ export function shiftActivities({ route, timeIntervals }: AlertRules, now: Insta
   return new Map(below(route).map((each) => [each, activityOf(each, timeIntervals, now)]))
 }
 
-/**
- * Returns the receivers of an alert, in the order of their routes. A receiver of several routes occurs several times.
- */
+/** Returns the receivers of an alert, in the order of their routes. A receiver can occur several times. */
 export function receiversOf(root: Route, labels: Labels): readonly string[] {
   return matchRoutes(root, LabelSet.fromRecord(labels)).map(({ receiver }) => receiver)
 }

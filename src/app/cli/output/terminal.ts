@@ -8,9 +8,7 @@ const styles = { bold: 1, red: 31, yellow: 33 } as const
 
 type Stream = 'stdout' | 'stderr'
 
-/**
- * Returns a function that colours texts for a stream, unless the stream is not a terminal or the user has set NO_COLOR.
- */
+/** Returns a function that colours texts for a stream, if it is a terminal and NO_COLOR is not set. */
 export function painter(io: CliIo, stream: Stream): (style: keyof typeof styles, text: string) => string {
   const hasColours = isTerminal(io, stream) && !io.environment.NO_COLOR
   return (style, text) => (hasColours ? `\x1b[${styles[style]}m${text}\x1b[0m` : text)

@@ -1,4 +1,4 @@
-// What advice costs: the firings of which people would have heard later, or never.
+// What advice costs: the firings that would have been sent later, or never.
 
 import { isoTime } from '../../../api/tocsin/iso-time.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'

@@ -23,9 +23,7 @@ export interface ScheduleDeps extends AdmissionDeps, Pick<ApiDeps, 'silences'> {
   readonly schedules: {
     readonly store: ScheduleStore
     readonly runner: ScheduleRunner
-    /**
-     * Expands the rules of requests. They have a thread of their own, so that they cannot delay the saved schedules.
-     */
+    /** Expands the rules of requests. They have their own thread, so that they cannot delay the saved schedules. */
     readonly expand: Expand
   }
 }

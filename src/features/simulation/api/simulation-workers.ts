@@ -41,9 +41,7 @@ export interface SimulationRequest {
 export interface Upload {
   readonly text: string
   readonly mode: MatcherMode
-  /**
-   * Whether the server replaces `${NAME}`. The values of its variables are not available, because they may be secret.
-   */
+  /** Whether the server replaces `${NAME}`. Its variables' values are not available, because they may be secret. */
   readonly expandsEnvironment: boolean
   /**
    * The variables that the configuration in force uses outside its secrets. Never set for a text that someone has

@@ -31,9 +31,7 @@ export class Zone {
     return new Zone(name, () => state)
   }
 
-  /**
-   * Returns the zone with a name, like Go's time.LoadLocation. Throws an Error with Go's message for an unknown name.
-   */
+  /** Returns a zone by name, like Go's time.LoadLocation. Throws an Error with Go's message for an unknown name. */
   static load(name: string): Zone {
     const location = Location.parse(name)
     if (location === Location.utc) return Zone.utc

@@ -250,9 +250,7 @@ export function namedType(
   return { ...underlying, name, isNamed: true, methods }
 }
 
-/**
- * Returns true if a value of type `from` can be passed for a parameter of type `to`, by Go's rules of assignability.
- */
+/** Whether a value of type `from` can be passed for a parameter of type `to`, by Go's rules of assignability. */
 export function isAssignable(from: GoType, to: GoType): boolean {
   if (from === to || to === anyType) return true
   if (from.kind !== to.kind || (from.isNamed && to.isNamed)) return false

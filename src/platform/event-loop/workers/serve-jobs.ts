@@ -8,9 +8,7 @@ interface PendingCall {
   readonly reject: (error: unknown) => void
 }
 
-/**
- * Receives jobs from the pool that has started this worker, and runs them. Throws when it is called outside a worker.
- */
+/** Receives jobs from the pool that has started this worker, and runs them. Throws outside a worker. */
 export function serveJobs(jobs: Jobs): void {
   if (parentPort === null && process.send === undefined) throw new Error('jobs are served in workers only')
   const port: { on(event: 'message', listener: (message: ToWorker) => void): void } = parentPort ?? process

@@ -63,7 +63,7 @@ export interface JobOptions {
    * ends its thread to free the memory. Default: false.
    */
   readonly isLarge?: boolean
-  /** Whose job it is. The parties take turns at the threads. */
+  /** Whose job it is. The keys take turns at the threads. */
   readonly queueKey?: QueueKey
   /**
    * Buffers and ports of the input that are moved to the thread instead of copied. The caller must not use them
@@ -114,7 +114,7 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
   }
 
   /**
-   * Runs a job in a thread. The jobs of one party start in the order of the calls. Rejects with the error of the job,
+   * Runs a job in a thread. The jobs of one key start in the order of the calls. Rejects with the error of the job,
    * with the reason of `signal`, with a WorkerEndedError, or with a WorkerBusyError. The error of a job keeps its
    * message, but not its class.
    */

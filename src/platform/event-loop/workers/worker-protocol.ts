@@ -21,9 +21,7 @@ export type FromWorker =
  */
 export type CallBack = (request: unknown) => Promise<unknown>
 
-/**
- * Marks a buffer in the output of the job. The buffer is then moved to the thread that started the job, and not copied.
- */
+/** Marks a buffer in the output of the job. It is then moved to the thread that started the job, and not copied. */
 export type MoveBuffer = (buffer: ArrayBuffer) => void
 
 /**

@@ -196,9 +196,7 @@ function combine(answers: readonly Answer[]): Answer {
   }
 }
 
-/**
- * Queries the addresses of one family. The answer has no addresses if the name does not exist, or if no server answers.
- */
+/** Queries the addresses of one family. There are none if the name does not exist, or if no server answers. */
 function queryFamily(resolver: Resolver, name: string, family: 4 | 6): Promise<Answer> {
   return new Promise((resolve) => {
     const settle = (

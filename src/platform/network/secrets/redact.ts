@@ -12,9 +12,7 @@ export const redacted = '<redacted>'
  */
 const minSecretLength = 4
 
-/**
- * One search for all prefilters is faster than a search for each secret, unless there are more prefilters than this.
- */
+/** One search for all prefilters is faster than a search for each secret, unless there are more than this. */
 const maxPrefilters = 16
 
 /**

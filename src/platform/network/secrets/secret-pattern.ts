@@ -140,9 +140,7 @@ function base64Part(secret: string, offset: number): { readonly text: string; re
   return { text, hasStart: offset === 0 }
 }
 
-/**
- * Returns a pattern for the Base64 character `+` or `/`. URLs and JSON may contain these characters in another form.
- */
+/** Returns a pattern for the Base64 character `+` or `/`. URLs and JSON may have these in another form. */
 function base64Sign(sign: string): string {
   return sign === '+' ? '(?:[+-]|%2B)' : '(?:[/_]|\\\\/|%2F)'
 }

@@ -5,9 +5,7 @@ import type { Field } from '../field.ts'
 import { type ContentNode, isMergeKey, type MappingEntry, type MappingNode } from '../yaml/yaml-node.ts'
 import { yamlList, yamlText } from '../yaml/yaml-value.ts'
 
-/**
- * A list. Undefined when absent or null, because for some keys, an empty list does not mean the same as an absent key.
- */
+/** A list. Undefined when absent or null, because for some keys, an empty list means something else. */
 export function list<T>(item: Field<T>): Field<readonly T[] | undefined> {
   return {
     shape: { type: 'list', item },

@@ -200,9 +200,7 @@ export function allMatchers(parts: {
   ].sort(compareMatchers)
 }
 
-/**
- * Validates a label name for the current matcher mode. Returns the problem and a hint, or undefined for a valid name.
- */
+/** Validates a label name for the matcher mode. Returns the problem and a hint, or undefined if it is valid. */
 export function checkLabelName(name: string, context: DecodeContext): { message: string; hint: string } | undefined {
   if (isValidLabelName(name, context.mode)) return undefined
   return {

@@ -17,9 +17,7 @@ export type Decoded<M extends Members> = {
   readonly [K in keyof M & string as CamelCase<K>]: M[K] extends Member<infer T> ? T : never
 }
 
-/**
- * Reports a problem at a key of an object. Reports the problem at the object itself if the key is undefined or absent.
- */
+/** Reports a problem at a key of an object. Reports it at the object itself if the key is undefined or absent. */
 export type ReportIssueIn<M extends Members> = (
   key: (keyof M & string) | undefined,
   message: string,

@@ -19,9 +19,7 @@ function numberOf(key: YamlValue): number | undefined {
   return key.text === 'false' ? 0 : Number(key.text)
 }
 
-/**
- * Returns the position of a key's type in the order of Go's reflect.Kind: booleans, integers, floats, null, strings.
- */
+/** Returns the rank of a key's type in the order of Go's reflect.Kind: booleans, integers, floats, null, strings. */
 function kindOrder(key: YamlValue): number {
   if (key.kind !== 'literal') return 4
   if (key.text === 'true' || key.text === 'false') return 0

@@ -32,9 +32,7 @@ export function chooseStyle(
   return style
 }
 
-/**
- * Returns true for a string that YAML reads as a string even without quotes. Follows stringv in yaml.v2's encode.go.
- */
+/** Whether YAML reads a text as a string even without quotes. Follows stringv in yaml.v2's encode.go. */
 export function isStringWithoutQuotes(text: string): boolean {
   if (text !== '' && /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/.test(text)) return false
   if (isTimestamp(text)) return false

@@ -20,9 +20,7 @@ const maxBytes = 512 * mebibyte
  */
 const minFreeSpace = 64 * mebibyte
 
-/**
- * Returns the quarantined files of a directory, newest first. Returns an empty list when the directory cannot be read.
- */
+/** Returns the quarantined files of a directory, newest first. There are none if it cannot be read. */
 export function listQuarantinedFiles(directory: string): readonly QuarantinedFile[] {
   const files = new Map<string, QuarantinedFile>()
   for (const name of namesIn(directory)) {

@@ -39,9 +39,7 @@ export function parseComplex(text: string): NumberValue | undefined {
   return real === undefined || imaginary === undefined ? undefined : complexConstant(real, imaginary)
 }
 
-/**
- * Returns the value of a character constant, which is the character's code point. Every numeric type can represent it.
- */
+/** Returns the code point of a character constant. Every numeric type can represent it. */
 export function characterConstant(code: number): NumberValue {
   return { int: BigInt(code), uint: BigInt(code), float: code, complex: undefined }
 }

@@ -15,9 +15,7 @@ import {
 import { characterConstant, parseComplex, parseNumber } from './number-constant.ts'
 import type { TokenReader } from './token-reader.ts'
 
-/**
- * The maximum depth of nested parentheses. It is the same as in Go. Without a limit, a text could exhaust the stack.
- */
+/** The maximum depth of nested parentheses, as in Go. Without a limit, a text could exhaust the stack. */
 const maxParenDepth = 1000
 
 const operandKinds: readonly TokenKind[] = [

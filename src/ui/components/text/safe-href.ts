@@ -1,8 +1,6 @@
 // Decides which text may become a link.
 
-/**
- * Returns the normalized URL if it is absolute and its scheme is http, https or mailto. Returns undefined otherwise.
- */
+/** Returns the normalized URL if it is absolute and its scheme is http, https or mailto, or else undefined. */
 export function safeHref(text: string): string | undefined {
   // Most URLs match this pattern, which is faster than parsing them. The speed matters for long lists with many URLs.
   if (/^https?:\/\/[\w.:-]+(?:\/[\x21-\x7e]*)?$/.test(text)) return text

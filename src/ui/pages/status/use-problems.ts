@@ -15,7 +15,7 @@ export function useProblems(): ReturnType<typeof summarizeProblems> {
   })
 }
 
-/** Whether alerts may fire of which the server does not hear. An empty list then does not mean that all is quiet. */
+/** Whether alerts may fire that the server does not receive. An empty list then does not mean that all is quiet. */
 export function useIsNotReceiving(): boolean {
   const { problems = [] } = useOperation().data ?? {}
   return problems.some(({ rule }) => rule === 'TocsinAlertsRefused' || rule === 'TocsinAlertsArriveEnded')

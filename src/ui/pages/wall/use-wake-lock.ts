@@ -2,9 +2,7 @@
 
 import { useEffect, useState } from 'react'
 
-/**
- * Returns false when the browser does not keep the screen on. Browsers do so only for pages that are served over HTTPS.
- */
+/** Returns false when the browser does not keep the screen on. Browsers do so only over HTTPS. */
 export function useWakeLock(): boolean {
   const [isHeld, setHeld] = useState(true)
   useEffect(() => {

@@ -15,9 +15,7 @@ export type EscapeErrorCode =
   | 'ErrPredefinedEscaper'
   | 'ErrRangeLoopReentry'
   | 'ErrSlashAmbig'
-  /**
-   * The template is nested so deeply that an analysis of all branches would take too long. Go does not have this code.
-   */
+  /** The template is nested so deeply that an analysis of all branches would take too long. Go lacks this code. */
   | 'TooComplex'
 
 export class EscapeError extends TemplateError {

@@ -25,9 +25,7 @@ export function escapeAttribute({ text, type }: Content): string {
   return type === 'html' ? keepReferences(stripTags(text)) : escapeMarkup(text)
 }
 
-/**
- * Escapes the text of a <title> or <textarea>. In these elements, browsers decode character references but ignore tags.
- */
+/** Escapes the text of a <title> or <textarea>. There, browsers decode character references but ignore tags. */
 export function escapeRcdata({ text, type }: Content): string {
   return type === 'html' ? keepReferences(text) : escapeMarkup(text)
 }

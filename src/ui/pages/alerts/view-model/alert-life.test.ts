@@ -16,7 +16,7 @@ function rows(entries: readonly WireHistoryEntry[], receivedAt: number) {
   ])
 }
 
-test('the alert and each receiver have a row, and a flush without news is no event', () => {
+test('the alert and each receiver have a row, and a flush without a change is no event', () => {
   const entries = [
     entry(0, 'alert firing'),
     entry(10, 'notification sent', { receiver: 'chat' }),

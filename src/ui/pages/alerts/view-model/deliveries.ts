@@ -65,7 +65,7 @@ function lastSentAt({ integrations, nextNotification }: WireGroup): string | und
     .at(-1)
 }
 
-/** An alert that returns between two flushes is no news, so the last notification can be about its earlier outage. */
+/** An alert that returns between two flushes is not sent, so the last notification can be about its earlier outage. */
 function hasBegunSince({ startsAt, updatedAt }: WireAlert, time: string): boolean {
   return Date.parse(time) < Date.parse(startsAt) && Date.parse(startsAt) <= Date.parse(updatedAt)
 }

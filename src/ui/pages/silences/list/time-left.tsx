@@ -42,9 +42,7 @@ export function TimeLeft({ item }: { readonly item: SilenceItem }) {
   )
 }
 
-/**
- * Formats a duration without seconds until the last minute. Otherwise the texts in the list would change every second.
- */
+/** Formats a duration without seconds until the last minute. Otherwise the list would change every second. */
 function formatRemaining(duration: Duration): string {
   const unit = duration < minute ? second : minute
   const rounded = unit === second ? Math.ceil(duration / unit) : Math.floor(duration / unit)

@@ -1,7 +1,7 @@
 // A pause belongs to the service: all who share its endpoint and login wait, and no one else.
 
 import { describe, expect, test } from 'vitest'
-import { mailReceiver, type Script, withScriptedServices } from '../../support/scripted-services.ts'
+import { mailReceiver, type Script, withScriptedServices } from '../../../../test/support/scripted-services.ts'
 
 const throttled = { status: 429, headers: { 'retry-after': '30' } }
 const route = { receiver: 'a', routes: [{ receiver: 'b', matchers: ['team="b"'] }] }

@@ -2,8 +2,8 @@
 // timelines begin, `b` an hour later, and then `c`.
 
 import { expect, test } from 'vitest'
-import { PagerBooks } from '../../support/servers/pager-books.ts'
-import { fire, type Steps, timelineOf } from '../../support/timeline/intervention-words.ts'
+import { PagerBooks } from '../../../test/support/servers/pager-books.ts'
+import { fire, type Steps, timelineOf } from '../../../test/support/timeline/intervention-words.ts'
 import {
   config,
   crash,
@@ -15,7 +15,7 @@ import {
   restart,
   webhook,
   type YamlObject,
-} from '../../support/timeline/timeline-words.ts'
+} from '../../../test/support/timeline/timeline-words.ts'
 
 const rotations = [{ from: '2026-01-05 12:00', every: '1h', receivers: ['a', 'b', 'c'] }]
 

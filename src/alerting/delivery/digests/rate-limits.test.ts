@@ -1,9 +1,9 @@
 // Receivers with a rate limit, and their digests.
 
 import { expect, test } from 'vitest'
-import { type Timeline, timeline } from '../../support/timeline/timeline.ts'
-import { playTimeline } from '../../support/timeline/timeline-player.ts'
-import { openVirtualTestbed } from '../../support/timeline/timeline-virtual.ts'
+import { type Timeline, timeline } from '../../../../test/support/timeline/timeline.ts'
+import { playTimeline } from '../../../../test/support/timeline/timeline-player.ts'
+import { openVirtualTestbed } from '../../../../test/support/timeline/timeline-virtual.ts'
 import {
   alert,
   at,
@@ -18,7 +18,7 @@ import {
   silence,
   webhook,
   type YamlObject,
-} from '../../support/timeline/timeline-words.ts'
+} from '../../../../test/support/timeline/timeline-words.ts'
 
 const lasting = (name: string, labels = {}) => alert(name, { labels, startsAt: 'now', endsAt: '+60d' })
 const route = { group_wait: '30s', group_interval: '1m', repeat_interval: '1h', group_by: ['alertname'] }

@@ -1,8 +1,8 @@
 // Receivers that fail, and the fallbacks that stand in for them.
 
 import { expect, test } from 'vitest'
-import { type Timeline, timeline } from '../../support/timeline/timeline.ts'
-import type { Behaviour } from '../../support/timeline/timeline-case.ts'
+import { type Timeline, timeline } from '../../../../test/support/timeline/timeline.ts'
+import type { Behaviour } from '../../../../test/support/timeline/timeline-case.ts'
 import {
   alert,
   config,
@@ -17,7 +17,7 @@ import {
   silence,
   webhook,
   type YamlObject,
-} from '../../support/timeline/timeline-words.ts'
+} from '../../../../test/support/timeline/timeline-words.ts'
 
 const lasting = (name: string, labels = {}) => alert(name, { labels, startsAt: 'now', endsAt: '+60d' })
 const configOf = ({ a, b, route }: Readonly<Record<string, YamlObject>> = {}) =>

@@ -1,10 +1,10 @@
 // Tocsin's own notices, from the outbox to the integration. rate-limits.test.ts shows that the outbox survives a crash.
 
 import { expect, test } from 'vitest'
-import { SimulatedServer } from '../../../src/features/simulation/simulated-server.ts'
-import type { Notice } from '../../../src/model/notice.ts'
-import { day, minute } from '../../../src/model/time/instant.ts'
-import { parseConfig } from '../../support/parse-config.ts'
+import { parseConfig } from '../../../../test/support/parse-config.ts'
+import { SimulatedServer } from '../../../features/simulation/simulated-server.ts'
+import type { Notice } from '../../../model/notice.ts'
+import { day, minute } from '../../../model/time/instant.ts'
 
 const text = `
 route: { receiver: a, routes: [{ receiver: b }] }

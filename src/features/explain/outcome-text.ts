@@ -2,6 +2,7 @@
 
 import { t } from '#translate'
 import { formatOrigin } from '../../model/config-origin.ts'
+import type { StopReason } from '../../model/events/event.ts'
 import { targetLabel } from '../../model/integration-name.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { instanceText } from '../history/history-text.ts'
@@ -33,7 +34,7 @@ const states: Readonly<Record<string, string>> = {
   inhibited: t`inhibited`,
   muted: t`muted`,
   inactive: t`muted`,
-} satisfies Record<Outcome['state'] | 'silenced' | 'inhibited' | 'muted' | 'inactive', string>
+} satisfies Record<Outcome['state'] | Exclude<StopReason, 'duplicate'>, string>
 
 const causes: Readonly<Record<NonNullable<Outcome['cause']>, string>> = {
   'ended too soon': t`the alert ended before the next notification of its group`,
@@ -122,6 +123,7 @@ function suppressionText(suppression: WireSuppression, file: string | undefined)
     const absent = suppression.absentLabels?.join(', ')
     return absent === undefined ? cause : t`${cause}, because both alerts lack ${absent}, which counts as equal`
   }
+  if (reason !== 'muted' && reason !== 'inactive') return names
   const interval =
     reason === 'muted' ? t`by the time interval ${names}` : t`outside of the active time intervals ${names}`
   return until === undefined ? interval : t`${interval} until ${until}`

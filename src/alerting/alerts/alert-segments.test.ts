@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import { randomNumbers } from '../../../test/support/random.ts'
+import { at, postedAt } from '../../../test/support/times-of-day.ts'
 import type { Alert } from '../../model/alert.ts'
+import { withEnd } from '../../model/extension.ts'
 import { LabelSetParser } from '../../model/labels/label-set-parser.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { alertSegments } from './alert-segments.ts'
@@ -79,4 +81,40 @@ test('an omitted value is invalid in the first alert', () => {
   const row = encoded(alertsOf({ labels: { a: '1' } }, { labels: { a: '1' } }))
   expect(decode(row)?.rows).toHaveLength(2)
   expect(decode({ ...row, v: [second, first] })).toBeUndefined()
+})
+
+test('an extended alert keeps the end that its client has posted', () => {
+  const alerts = [withEnd(postedAt('03:00'), at('03:17'), { resendDueAt: at('03:04') })]
+  expect(decode(encoded(alerts))?.rows).toEqual(alerts)
+})
+
+test('alerts that were resent together share one entry and its times', () => {
+  const patches = ['03:00', '03:00', '03:01'].map((time, n) => {
+    const { labels, endsAt, updatedAt } = postedAt(time, { name: `DiskFull db-${n}` })
+    return { key: labels.fingerprint, fields: { endsAt, updatedAt } }
+  })
+  const stored = encode({ rows: [], patches, deleted: [] })
+  expect(stored).toMatchObject({ m: { length: 2 }, t: { length: 4 } })
+  expect(decode(stored)?.patches).toEqual(patches)
+})
+
+test('a resend without its times is refused', () => {
+  expect(() => encode({ rows: [], patches: [{ key: 'a', fields: {} }], deleted: [] })).toThrow('needs both times')
+})
+
+const soundAlert: readonly unknown[] = [0, ['Disk'], 1, [], 0, 0, 0, '', 0, [1, 2, 0]]
+const soundSegment = { n: [['alertname'], []], t: ['2026-01-05T12:00:00Z'], v: [soundAlert], m: [], g: '' }
+
+test.each([
+  ['an unreadable time', { t: ['noon'] }],
+  ['an alert without labels', { v: [soundAlert.with(0, 1).with(1, [])] }],
+  ['more values than names', { v: [soundAlert.with(1, ['Disk', 'db-1'])] }],
+  ['unsorted names', { n: [['b', 'a'], []], v: [soundAlert.with(1, ['1', '2'])] }],
+  ['a link that is no text', { v: [soundAlert.with(7, 7)] }],
+  ['a timeout that is neither 0 nor 1', { v: [soundAlert.with(8, 2)] }],
+  ['an extension without times', { v: [soundAlert.with(9, [])] }],
+  ['a resend with an unknown time', { m: [[0, 7, '0123456789abcdef']] }],
+])('a segment with %s is invalid', (_, damage) => {
+  expect(decode(soundSegment)).toBeDefined()
+  expect(decode({ ...soundSegment, ...damage })).toBeUndefined()
 })

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { sampleAlert } from '../../../test/support/delivery.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
+import { faultyStorage } from '../../../test/support/storage/faulty-storage.ts'
 import { memoryStorage } from '../../../test/support/storage/memory-storage.ts'
+import { at, type Post, postedAt, timeOf } from '../../../test/support/times-of-day.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { TocsinEvent } from '../../model/events/event.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
@@ -130,4 +132,125 @@ test('an alert over the limit for its alertname is dropped, with an event; a res
   expect([...store.all()].map(({ labels }) => labels.get('n'))).toContain('3')
   await store.put([disk('2')])
   expect(limited).toHaveLength(2)
+})
+
+/** A store at 03:00 that collects its garbage only on demand. `post` lets the time pass until the alert arrives. */
+function storeAtThree() {
+  const clock = new ManualClock(at('03:00'))
+  const bus = new EventBus()
+  const { storage, disk } = faultyStorage()
+  const open = () => new AlertStore({ clock, bus, storage, gcInterval: 1000 * minute, perAlertnameLimit: 0 })
+  const store = open()
+  const post = async (time: string, alert?: Post, from?: 'other instance') => {
+    await clock.advanceTo(at(time))
+    await store.put([postedAt(time, alert)], from)
+  }
+  const collectAt = async (time: string) => {
+    await clock.advanceTo(at(time))
+    store.collectGarbage()
+  }
+  return { clock, bus, disk, open, store, post, collectAt }
+}
+
+const diskFull = postedAt('03:00').labels.fingerprint
+const endedAtThree = { starts: '02:00', ends: '03:00' }
+
+test('a change is announced with the previous version, and whether it is the first since a restart', async () => {
+  const { bus, open, post } = storeAtThree()
+  const changes: unknown[] = []
+  bus.on('alert changed', (event) => changes.push([timeOf(event.previous?.endsAt.at), event.isConfirmedAfterRestart]))
+  await post('03:00')
+  await open().put([postedAt('03:00')])
+  expect(changes).toEqual([
+    [undefined, false],
+    ['03:04', true],
+  ])
+})
+
+test('a resend does not wait for the disk, but a resolution does', async () => {
+  const { disk, post } = storeAtThree()
+  await post('03:00')
+  disk.isFull = true
+  await post('03:01', { starts: '03:00' })
+  await expect(post('03:02', { starts: '03:00', ends: '03:02' })).rejects.toThrow('no space left')
+})
+
+test('an alert of another instance is a copy until a client sends it to this one', async () => {
+  const { store, post } = storeAtThree()
+  await post('03:00', {}, 'other instance')
+  expect(store.isCopy(diskFull)).toBe(true)
+  await post('03:01')
+  expect(store.isCopy(diskFull)).toBe(false)
+})
+
+test('the version changes when alerts are stored or removed, and not otherwise', async () => {
+  const { store, post, collectAt } = storeAtThree()
+  const isChangedBy = async (action: () => Promise<void>) => {
+    const before = store.version
+    await action()
+    return store.version !== before
+  }
+  expect(await isChangedBy(() => post('03:00'))).toBe(true)
+  expect(await isChangedBy(() => store.put([]))).toBe(false)
+  expect(await isChangedBy(() => store.forgetOlderThan(at('03:00')))).toBe(false)
+  expect(await isChangedBy(() => collectAt('03:03'))).toBe(false)
+  expect(await isChangedBy(() => collectAt('03:04'))).toBe(true)
+})
+
+test('alerts that were last received before a time can be forgotten, on disk too', async () => {
+  const { open, store, post } = storeAtThree()
+  await post('03:00')
+  await post('03:01', { name: 'HostDown' })
+  await store.forgetOlderThan(at('03:01'))
+  expect([...open().all()].map(({ labels }) => labels.get('alertname'))).toEqual(['HostDown'])
+})
+
+describe('a resolved alert', () => {
+  test('keeps the time of its first end when Prometheus repeats that', async () => {
+    const { store, post } = storeAtThree()
+    await post('03:00', endedAtThree)
+    await post('03:05', endedAtThree)
+    expect(timeOf(store.get(diskFull)?.updatedAt.at)).toBe('03:00')
+  })
+
+  test('is hidden once it is removed, and remembered for 15 minutes after its end was last posted', async () => {
+    const { store, post, collectAt } = storeAtThree()
+    await post('03:00', endedAtThree)
+    await post('03:10', endedAtThree)
+    await collectAt('03:24')
+    expect([store.get(diskFull), [...store.all()], store.size]).toEqual([undefined, [], 0])
+    expect(store.find(diskFull)).toBeDefined()
+    await collectAt('03:25')
+    expect(store.find(diskFull)).toBeUndefined()
+  })
+
+  test('does not hide the firing ones when it is removed', async () => {
+    const { store, post, collectAt } = storeAtThree()
+    await post('03:00', endedAtThree)
+    await post('03:00', { name: 'HostDown' })
+    await collectAt('03:01')
+    expect([...store.all()].map(({ labels }) => labels.get('alertname'))).toEqual(['HostDown'])
+  })
+
+  test('starts anew if it fires again after its removal', async () => {
+    const { store, post, collectAt } = storeAtThree()
+    await post('03:00', endedAtThree)
+    await collectAt('03:01')
+    await post('03:02', { starts: '02:30' })
+    expect(timeOf(store.get(diskFull)?.startsAt.at)).toBe('02:30')
+  })
+})
+
+test.each<[string, string, Post, string]>([
+  ["a script's alert keeps its remaining time", '04:00', { from: 'script' }, '04:05'],
+  ["a rule's alert is left to UnconfirmedAlerts", '04:00', {}, '03:04'],
+  ['a resolved alert keeps its end', '04:00', endedAtThree, '03:00'],
+  ['a resolved alert stays resolved', '02:00', endedAtThree, '02:00'],
+  ['a firing alert keeps its end', '02:00', {}, '03:04'],
+])('%s if the clock is set from 03:00 to %s', async (_, time, alert, end) => {
+  const { clock, store, post } = storeAtThree()
+  await post('03:00', alert)
+  clock.step(at(time))
+  store.clockStepped(at(time) - at('03:00'))
+  expect(store.get(diskFull)).toMatchObject({ endsAt: { at: at(end) }, updatedAt: { at: at(time) } })
 })

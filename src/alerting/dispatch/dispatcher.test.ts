@@ -1,8 +1,10 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { bareRoute } from '../../../test/support/api-fixture.ts'
 import { sampleAlert } from '../../../test/support/delivery.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { memoryStorage } from '../../../test/support/storage/memory-storage.ts'
+import { at, postedAt, timeOf } from '../../../test/support/times-of-day.ts'
+import type { Alert } from '../../model/alert.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
@@ -209,4 +211,61 @@ test('the dispatcher reports a flush that is more than a minute late', async () 
   expect(dispatcher.findProblem()).toContain('late')
   await clock.advance(0)
   expect(dispatcher.findProblem()).toBeUndefined()
+})
+
+test('the dispatcher reports that it flushes nothing during the start delay', () => {
+  expect(setUp({ startDelay: minute }).dispatcher.findProblem()).toBe('the start delay has not elapsed')
+})
+
+/** `load` starts a dispatcher with these alerts: as in a reload if it gets the previous one, or as in a restart. */
+function setUpLoads() {
+  const clock = new ManualClock(at('03:00'))
+  const bus = new EventBus()
+  const timers = new GroupTimers({ clock, storage: memoryStorage() })
+  const receiver = { isUp: true }
+  const flushes: string[] = []
+  const notify = async ({ now, groupKey }: Notification) => {
+    flushes.push(`${timeOf(now)} ${groupKey}`)
+    return receiver.isUp
+  }
+  const load = (alerts: readonly Alert[], changes: Partial<Route> = {}, previous?: Dispatcher) => {
+    const dispatcher = new Dispatcher({
+      ...{ clock, bus, timers, notify, retention: hour, startAt: () => 0, onGroupStop: () => {} },
+      route: { ...route, groupBy: [], ...changes },
+    })
+    dispatcher.adoptGroups(previous, alerts, clock.now())
+    return dispatcher
+  }
+  return { clock, bus, receiver, flushes, load }
+}
+
+describe.each(['reload', 'restart'])('after a %s at 03:01', (kind) => {
+  test.each<[string, Partial<Route>, boolean, string[]]>([
+    ['a group keeps its schedule', {}, true, ['03:05:30']],
+    ['a shorter group_interval applies at once', { groupInterval: 3 * minute }, true, ['03:04']],
+    ['a group keeps its key although its route was edited', { key: '{}/{team="db"}' }, true, ['03:05:30']],
+    ['an undelivered notification is sent again at once', {}, false, ['03:01', '03:05:30']],
+  ])('%s', async (_, changes, wasDelivered, expected) => {
+    const { clock, receiver, flushes, load } = setUpLoads()
+    const alerts = [postedAt('03:00', { ends: '04:00' })]
+    receiver.isUp = wasDelivered
+    const first = load(alerts)
+    await clock.advanceTo(at('03:01'))
+    if (kind === 'restart') first.stop()
+    load(alerts, changes, kind === 'reload' ? first : undefined)
+    await clock.advanceTo(at('03:06'))
+    expect(flushes).toEqual(['03:00:30', ...expected].map((time) => `${time} {}:{}`))
+  })
+})
+
+test('the group of an alert is announced, and so is its timeout, but not a resolution by its client', async () => {
+  const { clock, bus, load } = setUpLoads()
+  const events: string[] = []
+  bus.on('alert grouped', ({ alert, group }) => events.push(`${alert.labels.get('alertname')} for ${group.receiver}`))
+  bus.on('alerts timed out', ({ alerts }) =>
+    events.push(`${alerts.map(({ labels }) => labels.get('alertname'))} ended`),
+  )
+  load([]).dispatch([postedAt('03:00'), postedAt('03:00', { name: 'HostDown', ends: '03:00' })], clock.now())
+  await clock.advanceTo(at('03:06'))
+  expect(events).toEqual(['DiskFull for team', 'HostDown for team', 'DiskFull ended'])
 })

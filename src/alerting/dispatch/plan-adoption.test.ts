@@ -72,6 +72,12 @@ test.each<[string, GroupAssignment[], Existing[], string[]]>([
     [existing('db/1', '1')],
     ['db/1 continues db/1: 1'],
   ],
+  [
+    'it takes over the alerts of a removed route, and remains itself',
+    [assigned(firing('1'), 'db/1'), assigned(firing('2'), 'db/1')],
+    [existing('db/1', '1'), existing('db/2', '2')],
+    ['db/1 continues db/1: 1 2'],
+  ],
   ['it has no alert any more', [assigned(resolved('2'), 'db/1')], [existing('db/1', '1')], []],
 ])('a group after a reload: %s', (_, assignments, groups, expected) => {
   expect(planned(assignments, { groups })).toEqual(expected)

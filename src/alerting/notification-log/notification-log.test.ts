@@ -2,9 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { faultyStorage } from '../../../test/support/storage/faulty-storage.ts'
 import { memoryStorage } from '../../../test/support/storage/memory-storage.ts'
+import { directPath, keyOf, toFallbackOf } from '../../model/delivery-path.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
 import { hour, minute, second } from '../../model/time/instant.ts'
 import type { Storage } from '../../platform/storage/storage.ts'
+import { entryKey } from './log-entry.ts'
 import { type Delivered, NotificationLog } from './notification-log.ts'
 
 const integration = { receiver: 'team/db', name: 'webhook', index: 0 }
@@ -126,5 +128,83 @@ describe('entries of another instance of the cluster', () => {
     here.log.merge([...there.log.entries()])
     await here.log.record(here.delivered({ firing: ['e'] }))
     expect(there.log.merge([...here.log.entries()])).toHaveLength(1)
+  })
+})
+
+const key = entryKey(groupKey, integration)
+
+describe('an entry that expires after eight hours', () => {
+  it.each([
+    ['is left alone by gc until its last hour, although it is needed', 6, 8],
+    ['is renewed by gc in its last hour if it is needed', 7, 127],
+  ])('%s', async (_, hours, expiresAfter) => {
+    const { clock, log, delivered } = setUp()
+    const start = clock.now()
+    log.retainWhile(() => true)
+    await log.record(delivered())
+    await clock.advance(hours * hour)
+    await log.gc()
+    expect(log.get(key)?.expiresAt).toBe(start + expiresAfter * hour)
+  })
+
+  it('is renewed on demand, but not again before half of the retention has passed', async () => {
+    const { clock, log, delivered } = setUp()
+    await log.record(delivered())
+    expect(log.retain(key)).toBe(true)
+    await clock.advance(59 * hour)
+    expect(log.retain(key)).toBe(false)
+    await clock.advance(hour)
+    expect(log.retain(key)).toBe(true)
+  })
+
+  it('lasts longer once another instance has renewed it', async () => {
+    const [here, there] = [setUp(), setUp()]
+    await there.log.record(there.delivered())
+    here.log.merge([...there.log.entries()])
+    there.log.retain(key)
+    expect(here.log.merge([...there.log.entries()])).toEqual([])
+    expect(here.log.get(key)?.expiresAt).toBe(here.clock.now() + 120 * hour)
+  })
+})
+
+describe('a correction', () => {
+  it('is taken over by the other instances', async () => {
+    const [here, there] = [setUp(), setUp()]
+    await here.log.record(here.delivered())
+    there.log.merge([...here.log.entries()])
+    await here.log.correct(key, { firing: ['a'] })
+    there.log.merge([...here.log.entries()])
+    expect(there.log.get(key)?.firing).toEqual(['a'])
+  })
+
+  it('does not bring back an entry that is gone', async () => {
+    const { log } = setUp()
+    await log.correct(key, { firing: ['a'] })
+    expect(log.size).toBe(0)
+  })
+})
+
+describe('a group that has also gone to a fallback', () => {
+  const fallback = { path: toFallbackOf(directPath(groupKey), 'team/db'), receiver: 'backup' }
+  const atFallback = { groupKey: keyOf(fallback.path), integration: { ...integration, receiver: 'backup' } }
+
+  it('has that destination, also after a restart, until the entry expires', async () => {
+    const { clock, log, open, delivered } = setUp()
+    await log.record(delivered())
+    await log.record(delivered(atFallback))
+    for (const each of [log, open()]) expect([...each.indirectDestinationsOf(groupKey)]).toEqual([fallback])
+    await clock.advance(8 * hour)
+    await log.gc()
+    expect([...log.indirectDestinationsOf(groupKey)]).toEqual([])
+  })
+
+  it('has an open incident there until nothing fires', async () => {
+    const { log, delivered } = setUp()
+    const state = () => [log.isOpen(fallback), [...log.openReceivers('indirect')], [...log.openReceivers('all paths')]]
+    await log.record(delivered())
+    await log.record(delivered(atFallback))
+    expect(state()).toEqual([true, ['backup'], ['team/db', 'backup']])
+    await log.record(delivered({ ...atFallback, firing: [] }))
+    expect(state()).toEqual([false, [], ['team/db']])
   })
 })

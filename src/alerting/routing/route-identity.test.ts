@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { Matcher } from '../../model/matchers/matcher.ts'
 import { buildRoute, walkRoutes } from './route.ts'
-import { routeIdentities } from './route-identity.ts'
+import { duplicateNumber, readGroupName, routeIdentities } from './route-identity.ts'
 import type { RouteConfig } from './route-schema.ts'
 
 function route(receiver: string, { team, routes = [] }: { team?: string; routes?: RouteConfig[] } = {}): RouteConfig {
@@ -46,4 +46,21 @@ test('routes that share both are numbered', () => {
     '{}/{team="a"} -> a',
     '{}/{team="a"} -> a (2)',
   ])
+})
+
+test('the name of a group tells the number of its route', () => {
+  const root = buildRoute(route('all'), () => 1)
+  expect(['{} -> all:{a="1"}', '{} -> all (2):{a="1"}'].map((name) => duplicateNumber(root, name))).toEqual([
+    '',
+    ' (2)',
+  ])
+})
+
+test.each([
+  ['{} -> db:{a="1"}', { groupKey: '{}:{a="1"}', receiver: 'db', labels: '{a="1"}' }],
+  ['{} -> db (2):{}', { groupKey: '{}:{}', receiver: 'db', labels: '{}' }],
+  ['{}/{path="a -> b"} -> db:{}', { groupKey: '{}/{path="a -> b"}:{}', receiver: 'db', labels: '{}' }],
+  ['{}:{a="1"}', undefined],
+])('the group name %s is read as %j', (name, expected) => {
+  expect(readGroupName(name)).toEqual(expected)
 })

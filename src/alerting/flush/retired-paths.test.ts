@@ -2,9 +2,11 @@
 // timelines begin, `b` an hour later, and then `c`.
 
 import { expect, test } from 'vitest'
+import { FlushBench, namesOf, timeOfDay } from '../../../test/support/flushes.ts'
 import { PagerBooks } from '../../../test/support/servers/pager-books.ts'
 import { fire, type Steps, timelineOf } from '../../../test/support/timeline/intervention-words.ts'
 import {
+  type ConfigParts,
   config,
   crash,
   defaultTimings,
@@ -16,6 +18,7 @@ import {
   webhook,
   type YamlObject,
 } from '../../../test/support/timeline/timeline-words.ts'
+import { minute } from '../../model/time/instant.ts'
 
 const rotations = [{ from: '2026-01-05 12:00', every: '1h', receivers: ['a', 'b', 'c'] }]
 
@@ -121,3 +124,100 @@ test.each([{}, { max_alerts: 1 }])(
     ])
   },
 )
+
+const members = ['a', 'b', 'c'].map((name) => webhook(name))
+const rota = { route: { receiver: 'primary' }, receivers: [{ name: 'primary', rota: { rotations } }, ...members] }
+
+/** Returns a bench on which `a` has been paged at 12:50:30. */
+async function paged(names: string, parts: ConfigParts = rota): Promise<FlushBench> {
+  const bench = await FlushBench.start(parts)
+  await bench.until('50m')
+  await bench.post(names)
+  await bench.until('59m')
+  return bench
+}
+
+test('a former member gets nothing while one of their alerts fires, and then all resolutions', async () => {
+  const bench = await paged('A B')
+  await bench.until('1h2m')
+  await bench.post('-A')
+  await bench.until('1h12m')
+  await bench.post('-B')
+  await bench.until('1h30m')
+  expect(bench.sent.filter((line) => line.includes(' a '))).toEqual([
+    '50m30s a first notification: A B',
+    '1h15m30s a all alerts resolved: -A -B',
+  ])
+})
+
+test('a resolution that a former member does not need does not stay in the group', async () => {
+  const bench = await paged('A')
+  await bench.until('1h2m')
+  await bench.post('B')
+  await bench.until('1h7m')
+  await bench.post('-B')
+  await bench.until('1h12m')
+  expect(namesOf(bench.group().alerts)).toBe('A')
+})
+
+test('an alert that resolves just before the handover is resolved only for the member who got it', async () => {
+  const bench = await paged('A')
+  await bench.post('-A B')
+  const forecast = bench.context.retiredPaths.leftToMember(bench.snapshot(), bench.group(), timeOfDay('13:00'))
+  expect(namesOf(forecast.alerts)).toBe('B')
+  await bench.until('1h10m')
+  expect(bench.sent.slice(1)).toEqual(['1h a all alerts resolved: -A', '1h b first notification: B'])
+})
+
+test('an alert that resolves while it is being sent to the new member is resolved for both', async () => {
+  const bench = await paged('A')
+  bench.responseTime = minute
+  await bench.until('1h10s')
+  bench.responseTime = 0
+  await bench.post('-A')
+  await bench.until('1h10m')
+  expect(bench.sent.slice(1)).toEqual([
+    '1h b first notification: A',
+    '1h30s a all alerts resolved: -A',
+    '1h1m b all alerts resolved: -A',
+  ])
+})
+
+test('the resolution of a former member is pending until it is sent', async () => {
+  const bench = await paged('A')
+  const isPending = () => bench.context.retiredPaths.hasPendingResolution(bench.snapshot())
+  expect(isPending()).toBe(false)
+  await bench.until('1h2m')
+  await bench.post('-A B')
+  expect(isPending()).toBe(true)
+  await bench.until('1h6m')
+  expect(isPending()).toBe(false)
+})
+
+test.each([
+  ["the time intervals of a route mute its former member's resolution", 'primary', []],
+  ['those of a route that a reload has put in its place do not', 'c', ['1h5m a all alerts resolved: -A']],
+])('%s', async (_, receiverAfterReload, lines) => {
+  const mutedFromOne = (receiver: string) => ({
+    ...rota,
+    route: { routes: [{ receiver, mute_time_intervals: ['afternoon'] }] },
+    time_intervals: [{ name: 'afternoon', time_intervals: [{ times: [{ start_time: '13:00', end_time: '18:00' }] }] }],
+  })
+  const bench = await paged('A', mutedFromOne('primary'))
+  await bench.until('1h')
+  await bench.reload(mutedFromOne(receiverAfterReload))
+  await bench.until('1h2m')
+  await bench.post('-A')
+  await bench.until('1h10m')
+  expect(bench.sent.slice(1)).toEqual(lines)
+})
+
+test("the resolution for a step's former member is marked as an escalation", async () => {
+  const yaml = team({ receiver: 'team', escalate: [{ after: '10m', receiver: 'primary' }] })
+  const requests = await timelineOf(yaml, { '40m': fire('A'), '1h10m': end('A') })
+    .until('1h20m')
+    .play()
+  expect(requests.findLast(({ to }) => to === '/a')?.payload.alerts).toMatchObject([
+    { status: 'resolved', annotations: { tocsin_escalated_from: 'team', tocsin_escalated_after: '10m' } },
+  ])
+})

@@ -3,7 +3,7 @@ import { Location } from '../../formats/go/time/location.ts'
 import { day, hour } from '../../model/time/instant.ts'
 import { parseShifts, type Shifts } from '../../model/time/shifts.ts'
 import type { TimeInterval } from '../../model/time/time-interval.ts'
-import { endOfMuting } from './time-intervals.ts'
+import { endOfMuting, mutedByTimes } from './time-intervals.ts'
 
 const always: TimeInterval = {
   times: undefined,
@@ -28,6 +28,11 @@ test.each<[string, { readonly mute?: TimeInterval; readonly active?: TimeInterva
     { mute: { ...always, times: [{ startMinute: 0, endMinute: 12 * 60 + 7 }] } },
     '2026-11-21T12:07:00Z',
   ],
+  [
+    'with the present minute',
+    { mute: { ...always, times: [{ startMinute: 0, endMinute: 12 * 60 + 1 }] } },
+    '2026-11-21T12:01:00Z',
+  ],
   ['weekdays', { mute: { ...always, weekdays: [{ begin: 6, end: 6 }] } }, '2026-11-22T00:00:00Z'],
   [
     'in a time zone that is not a whole hour from UTC',
@@ -44,4 +49,23 @@ test.each<[string, { readonly mute?: TimeInterval; readonly active?: TimeInterva
   const route = { muteTimeIntervals: mute ? ['mute'] : [], activeTimeIntervals: active ? ['active'] : [] }
   const end = endOfMuting(route, intervals, Date.parse(saturday))
   expect(end).toBe(expected && Date.parse(expected))
+})
+
+const days = new Map(
+  Object.entries({ monday: [1], saturday: [6], weekend: [0, 6] }).map(([name, weekdays]) => [
+    name,
+    weekdays.map((weekday) => ({ ...always, weekdays: [{ begin: weekday, end: weekday }] })),
+  ]),
+).set('never', [])
+
+test.each<[string, { readonly mute?: string[]; readonly active?: string[] }, string[]]>([
+  ['nothing mutes a route without time intervals', {}, []],
+  ['the mute intervals that contain the time do', { mute: ['monday', 'saturday', 'weekend'] }, ['saturday', 'weekend']],
+  ['one active interval that contains it is enough', { active: ['monday', 'weekend'] }, []],
+  ['otherwise, all active intervals are named', { active: ['monday', 'never'] }, ['monday', 'never']],
+  ['a mute interval beats an active one', { active: ['weekend'], mute: ['saturday'] }, ['saturday']],
+  ['both kinds are named together', { active: ['monday'], mute: ['saturday'] }, ['monday', 'saturday']],
+])('%s', (_name, { mute = [], active = [] }, names) => {
+  const route = { muteTimeIntervals: mute, activeTimeIntervals: active }
+  expect(mutedByTimes(route, days, Date.parse(saturday))).toEqual(names)
 })

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { notificationWith } from '../../../test/support/delivery.ts'
+import { alertsOf, namesOf, noon } from '../../../test/support/flushes.ts'
+import { addResolved } from './resolved-when-muted.ts'
+
+/** `unknown` are the alerts that no integration has as firing. */
+type Flush = { readonly all: string; readonly passed: string; readonly unknown?: string }
+
+test.each<[string, Flush, string, boolean]>([
+  ['a suppressed alert that has resolved is sent', { all: '-A', passed: '' }, '-A', false],
+  ['one that fires is not, and nothing waits', { all: 'A', passed: '' }, '', false],
+  ['a resolution waits while another suppressed alert fires', { all: '-A B', passed: '' }, '', true],
+  ['it is sent once that has resolved too', { all: '-A -B', passed: '' }, '-A -B', false],
+  ['it joins a message that is sent anyway, in its place', { all: '-A B C', passed: 'C' }, '-A C', false],
+  ['it does not wait for an alert that was never sent', { all: '-A B', passed: '', unknown: 'B' }, '-A', false],
+  ['an alert that was never sent needs no resolution', { all: '-A B', passed: 'B', unknown: 'A' }, 'B', false],
+])('%s', (_, { all, passed, unknown = '' }, sent, isPostponed) => {
+  const alerts = alertsOf(all)
+  const named = (names: string) => alerts.filter(({ labels }) => names.includes(labels.get('alertname')))
+  const open = new Set(alerts).difference(new Set(named(unknown)))
+  const result = addResolved(notificationWith({ alerts, now: noon }), { passed: named(passed), open })
+  expect([namesOf(result.alerts), result.isPostponed]).toEqual([sent, isPostponed])
+})

@@ -1,5 +1,16 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert, notificationWith } from '../../../../test/support/delivery.ts'
+import {
+  at,
+  db1,
+  db1Resolved,
+  db2,
+  flushOf,
+  groupPath,
+  type Logged,
+  lastWith,
+  stepPath,
+} from '../../../../test/support/delivery-examples.ts'
 import { hour, minute } from '../../../model/time/instant.ts'
 import { identitiesOf, LastNotification } from '../../notification-log/last-notification.ts'
 import { notificationReason } from './notification-reason.ts'
@@ -49,4 +60,30 @@ test.each(cases)('%s', (_name, input, expected) => {
   const state = { last: entry && new LastNotification(entry), sendResolved }
   const notification = notificationWith({ alerts: alerts.firing, repeatInterval: hour, now })
   expect(notificationReason(notification, alerts, state)).toBe(expected)
+})
+
+test.each([
+  ['as a first notification if nothing else has fired meanwhile', [db1], 'first notification'],
+  ['as a new alert if another one has kept firing', [db1, db2], 'new alerts added'],
+])('an alert that has resolved under a silence and fires again is sent %s', (_, firing, expected) => {
+  const state = { last: lastWith(firing, { withheld: [db1] }), sendResolved: true }
+  expect(notificationReason(flushOf(firing), { firing, resolved: [] }, state)).toBe(expected)
+})
+
+test.each<[string, Logged, string | undefined]>([
+  ['sends what a rate limit has held', { hold: {} }, 'suppression ended'],
+  ['does not repeat what was sent', {}, undefined],
+])('a renotification in the millisecond of the last notification %s', (_, logged, expected) => {
+  const notification = flushOf([db1], { renotify: { at: at('11:00'), reason: 'suppression ended' } })
+  const state = { last: lastWith([db1], { at: at('11:00'), ...logged }), sendResolved: true }
+  expect(notificationReason(notification, { firing: [db1], resolved: [] }, state)).toBe(expected)
+})
+
+test.each([
+  ["the route's receiver is told at once", groupPath, 'some alerts resolved'],
+  ['a step is not paged again', stepPath, undefined],
+])('if one of two acknowledged alerts resolves, %s', (_, path, expected) => {
+  const state = { last: lastWith([db1, db2]), sendResolved: true, isAcknowledged: true }
+  const alerts = { firing: [db2], resolved: [db1Resolved] }
+  expect(notificationReason(flushOf([db1Resolved, db2], { path }), alerts, state)).toBe(expected)
 })

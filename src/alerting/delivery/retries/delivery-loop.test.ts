@@ -1,5 +1,20 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { notificationWith, sampleAlert } from '../../../../test/support/delivery.ts'
+import {
+  type Answer,
+  at,
+  db1,
+  db1Resolved,
+  db2,
+  digestOf,
+  entryWith,
+  flushOf,
+  groupPath,
+  hook,
+  loginRefused,
+  setUpLoops,
+  throttled,
+} from '../../../../test/support/delivery-examples.ts'
 import { ManualClock, settle } from '../../../../test/support/manual-clock.ts'
 import { plainDelivery } from '../../../../test/support/plain-delivery.ts'
 import { faultyStorage } from '../../../../test/support/storage/faulty-storage.ts'
@@ -18,6 +33,7 @@ import { importedIdentity } from '../../notification-log/notification-log-snapsh
 import { DeliveryStatuses } from '../delivery-status.ts'
 import { RateLimits } from '../digests/rate-limits.ts'
 import { type QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
+import { soleTurns } from '../turns.ts'
 import { DeliveryLoops } from './delivery-loops.ts'
 
 const accepted: SendResult = { sent: true }
@@ -541,4 +557,217 @@ test('a group does not count as notified until its digest is on disk', async () 
   disk.isFull = false
   expect(await flush()).toEqual([true, 1])
   expect(sent).toEqual([])
+})
+
+describe('what a loop reports', () => {
+  test('its activity has the attempt under way, and then the time of the retry', async () => {
+    const { loops, group, flush, answer } = setUpLoops(['hangs'])
+    void flush([db1])
+    const attempt = { notification: flushOf([db1]), since: at('11:00') }
+    expect(loops.activityOf(group)).toMatchObject({ attempt, nextAttempt: undefined, isFailing: false })
+    await answer(failed)
+    expect(loops.activityOf(group)).toMatchObject({
+      attempt: undefined,
+      nextAttempt: at('11:00:00.500'),
+      isFailing: true,
+    })
+  })
+
+  test('a notification starts once and is delayed once, however often it is tried', async () => {
+    const { clock, flush, eventsOf } = setUpLoops([failed, failed])
+    const events = [eventsOf('notification started'), eventsOf('notification delayed'), eventsOf('notification sent')]
+    void flush([db1])
+    await clock.advance(2 * second)
+    expect(events).toMatchObject([[{}], [{ error: failed.error }], [{ attempts: 3 }]])
+  })
+
+  test.each([
+    ['a refusal has what a dead letter needs', refused, { refused: { notification: flushOf([db1]) } }],
+    [
+      'a retry that is given up is no unrecoverable error',
+      failed,
+      { isRetried: true, error: `team/webhook[0]: notify retry canceled after 1 attempts: ${failed.error}` },
+    ],
+  ])('%s', async (_, result, expected) => {
+    const { loops, group, flush, eventsOf } = setUpLoops([result])
+    const failures = eventsOf('notification failed')
+    const delivered = flush([db1])
+    loops.drop(group)
+    expect([await delivered, failures]).toMatchObject([false, [expected]])
+  })
+
+  test('the remainder of a mail does not count as another notification', async () => {
+    const { loops, eventsOf } = setUpLoops()
+    const events = [eventsOf('notification sent'), eventsOf('remainder sent')]
+    const progress = { done: ['ops@'], deferred: ['dba@'] }
+    await loops.deliverRemainder({ integration: hook, notification: flushOf([db1]), progress }).result
+    expect(events.map(({ length }) => length)).toEqual([0, 1])
+  })
+
+  test('the log learns which alerts had no room, and which recipients were refused', async () => {
+    const { flush, notificationLog } = setUpLoops([{ sent: true, leftOut: [db2], refusal: 'dba@: 550' }])
+    await flush([db1, db2])
+    const last = notificationLog.last(groupPath.group, hook)
+    expect([last?.isLeftOut(db1.labels), last?.isLeftOut(db2.labels), last?.refusal]).toEqual([
+      false,
+      true,
+      'dba@: 550',
+    ])
+  })
+
+  test('without send_resolved, the log learns of the end of a group, but no message is sent', async () => {
+    const { flush, notificationLog, attempts } = setUpLoops([], { settings: { sendResolved: false } })
+    await flush([db1])
+    await flush([db1Resolved])
+    expect([attempts, notificationLog.last(groupPath.group, hook)?.hasOpenIncident]).toEqual([['0 db-1'], false])
+  })
+})
+
+describe('the back-off', () => {
+  test('is skipped if a newer notification has arrived during the attempt', async () => {
+    const { clock, flush, attempts, answer } = setUpLoops(['hangs'])
+    void flush([db1])
+    void flush([db1, db2])
+    await answer(failed)
+    await clock.advance(0)
+    expect(attempts).toEqual(['0 db-1', '0 db-1, db-2'])
+  })
+
+  test('does not begin if the group has ended during the attempt', async () => {
+    const { clock, loops, group, flush, answer } = setUpLoops(['hangs'])
+    void flush([db1])
+    loops.release(group)
+    await answer(failed)
+    expect(clock.pending).toBe(0)
+  })
+
+  test.each<[string, Answer[], string[]]>([
+    ["ends with another group's success", [failed], ['0 db-1', '0 a', '0 db-1', '0 b']],
+    ['does not end so twice in a row', [failed, accepted, failed], ['0 db-1', '0 a', '0 db-1', '0 b']],
+    ['does not end so if the service has asked for it', [{ ...throttled, isOwnPause: true }], ['0 db-1', '0 a', '0 b']],
+  ])('%s', async (_, answers, expected) => {
+    const { flush, flushOther, attempts } = setUpLoops(answers)
+    void flush([db1])
+    for (const name of ['a', 'b']) await settle().then(() => flushOther(name))
+    await settle()
+    expect(attempts).toEqual(expected)
+  })
+
+  test.each([
+    ['as ending with the next flush', failed, 100],
+    ['in full if the service has asked for it', throttled, 30 * second],
+    ['as none after a refused login, because the service is paused instead', loginRefused, 0],
+  ])('is announced to the cluster %s', async (_, result, expected) => {
+    const { promise: retryAfter, resolve } = Promise.withResolvers<number>()
+    const { flush } = setUpLoops([result], { turns: { ...soleTurns, fail: (_key, after) => resolve(after) } })
+    void flush([db1], { untilNextFlush: 100 })
+    expect(await retryAfter).toBe(expected)
+  })
+
+  test('is followed by no page on a route that escalates if the alert has resolved meanwhile', async () => {
+    const { clock, flush, attempts } = setUpLoops([failed], { refresh: () => flushOf([db1Resolved]) })
+    const delivered = flush([db1], { nextStep: { at: at('11:15'), after: 15 * minute } })
+    await clock.advance(second)
+    expect([await delivered, attempts]).toEqual([false, ['0 db-1']])
+  })
+})
+
+test.each([
+  ['is sent afterwards', false, 1],
+  ['can be dropped meanwhile', true, 0],
+])('a digest that waits until the current state can be read %s', async (_, isDropped, expected) => {
+  const { promise, resolve } = Promise.withResolvers<void>()
+  const { loops, group, attempts } = setUpLoops([], { prepare: () => promise })
+  const delivered = loops.notify(digestOf([db1]), group)
+  expect(attempts).toEqual([])
+  if (isDropped) loops.drop(group)
+  resolve()
+  await settle()
+  expect([await delivered, attempts.length]).toEqual([!isDropped, expected])
+})
+
+test('a digest waits for a message with one of its alerts', async () => {
+  const { loops, flush, attempts, answer } = setUpLoops(['hangs'])
+  void flush([db1])
+  void loops.notify(digestOf([db1]), {})
+  expect(attempts).toHaveLength(1)
+  await answer(refused)
+  expect(attempts).toHaveLength(2)
+})
+
+describe('behind an attempt that hangs at a service with one slot', () => {
+  const service = { key: 'one', limit: 1, isTemplated: false }
+
+  function setUpBehind(options: Parameters<typeof setUpLoops>[1] = {}) {
+    const scene = setUpLoops(['hangs'], { settings: { service }, ...options })
+    void scene.flushOther('first')
+    return { ...scene, delivered: scene.flush([db1, db2]) }
+  }
+
+  test('a notification that another instance sends meanwhile passes its slot on', async () => {
+    const { notificationLog, flushOther, attempts, answer } = setUpBehind()
+    void flushOther('last')
+    notificationLog.merge([entryWith([db1, db2])])
+    await answer(accepted)
+    expect(attempts).toEqual(['0 first', '0 last'])
+  })
+
+  test('a notification begins its turn only once', async () => {
+    const begin = vi.fn()
+    const { answer, delivered } = setUpBehind({ turns: { ...soleTurns, begin } })
+    await answer(accepted)
+    expect([await delivered, begin.mock.calls.length]).toEqual([true, 2])
+  })
+
+  test('an alert that is silenced meanwhile is left out', async () => {
+    const { clock, attempts, answer } = setUpBehind({ prepare: settle, withoutSuppressed: () => flushOf([db2]) })
+    await clock.advance(5 * second)
+    await answer(accepted)
+    await settle()
+    expect(attempts).toEqual(['0 first', '5 db-2'])
+  })
+
+  test('a pause of the service counts as a failed attempt, and its end is the time of the next', async () => {
+    const { clock, loops, group, answer, eventsOf } = setUpBehind()
+    const attempted = eventsOf('notification attempted')
+    await answer(throttled)
+    await clock.advance(0)
+    const error = 'the service is paused after another attempt has failed: status 429'
+    expect(attempted).toMatchObject([{ error: 'status 429' }, { groupKey: groupPath.group, isSkipped: true, error }])
+    expect(loops.activityOf(group)).toMatchObject({ isFailing: true, nextAttempt: at('11:00:30') })
+  })
+
+  test.each([
+    ['was dropped', 'drop'],
+    ['belongs to a group that has ended', 'release'],
+  ] as const)('a notification that %s does not wait for the end of a pause', async (_, method) => {
+    const { clock, loops, group, answer, delivered, attempts } = setUpBehind()
+    loops[method](group)
+    await answer(throttled)
+    await clock.advance(0)
+    expect([await delivered, loops.activityOf(group)]).toEqual([false, undefined])
+    await clock.advance(minute)
+    expect(attempts).toEqual(['0 first', '30 first'])
+  })
+
+  test('a reload that gives a paused notification another service sends it at once', async () => {
+    const { clock, loops, integration, flush, flushOther, attempts } = setUpLoops([throttled], {
+      settings: { service },
+    })
+    const reload = (own: Integration, other: Integration) =>
+      loops.replaceIntegrations(
+        new Map([
+          ['team', [own]],
+          ['other', [other]],
+        ]),
+      )
+    reload(integration, integration)
+    for (const name of ['first', 'second']) void flushOther(name, 'other')
+    await settle()
+    void flush([db1])
+    await clock.advance(second)
+    reload({ ...integration, service: { ...service, key: 'two' } }, { ...integration, send: hang })
+    await settle()
+    expect(attempts).toEqual(['0 first', '1 db-1'])
+  })
 })

@@ -33,3 +33,15 @@ test('a turn that comes after the wait was ended is given back', async () => {
   await settle()
   expect(ended).toEqual(['key'])
 })
+
+test.each([
+  ['another instance has taken the turn if the wait ends without an attempt', async () => false, ['other']],
+  ['no other instance has taken the turn if there was no wait', () => undefined, ['self']],
+])('%s', async (_, take, expected) => {
+  const { bus, turn } = setUp({ take })
+  const takers: string[] = []
+  bus.on('turn taken', ({ by }) => takers.push(by))
+  await turn.take('key')?.done
+  turn.end('key')
+  expect(takers).toEqual(expected)
+})

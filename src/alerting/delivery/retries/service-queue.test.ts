@@ -1,7 +1,12 @@
 // A pause belongs to the service: all who share its endpoint and login wait, and no one else.
 
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
+import { failed, loginRefused } from '../../../../test/support/delivery-examples.ts'
+import { ManualClock, settle } from '../../../../test/support/manual-clock.ts'
 import { mailReceiver, type Script, withScriptedServices } from '../../../../test/support/scripted-services.ts'
+import type { FailedAttempt } from '../../../integrations/integration.ts'
+import { minute, second } from '../../../model/time/instant.ts'
+import { type QueueSlot, ServiceQueue } from './service-queue.ts'
 
 const throttled = { status: 429, headers: { 'retry-after': '30' } }
 const route = { receiver: 'a', routes: [{ receiver: 'b', matchers: ['team="b"'] }] }
@@ -295,4 +300,118 @@ test('a service that hangs has one warning after ten seconds, and another when i
   await server.fire('AlertLate')
   await server.until(1011)
   expect(warnings()).toBe(2)
+})
+
+describe('the queue itself', () => {
+  const retryAfter = (seconds: number): FailedAttempt => ({ ...failed, after: seconds * second })
+  const admittedOf = (slots: readonly QueueSlot[]) => slots.filter(({ isAdmitted }) => isAdmitted)
+
+  function setUp(limit = 4) {
+    const clock = new ManualClock(0)
+    return { clock, queue: new ServiceQueue({ clock, random: () => 0.5, limit }) }
+  }
+
+  test.each<[string, FailedAttempt, number | undefined]>([
+    ['Retry-After pauses it', retryAfter(30), 30 * second],
+    ['a long Retry-After pauses it for a minute', retryAfter(3600), minute],
+    ['a refused login pauses it for a back-off', loginRefused, 500],
+    ["Retry-After from one group's own endpoint does not pause it", { ...retryAfter(30), isOwnPause: true }, undefined],
+    ['another failure does not pause it', failed, undefined],
+  ])('%s', (_, failure, length) => {
+    const { queue } = setUp()
+    expect([queue.report('a', failure), queue.enter('a').isAdmitted]).toEqual([length, length === undefined])
+  })
+
+  test.each([
+    ['extends a pause', 40, 50],
+    ['does not shorten a pause', 5, 30],
+  ])('the Retry-After of an attempt that was under way %s, and is no new pause', async (_, seconds, until) => {
+    const { clock, queue } = setUp()
+    await clock.advance(5 * minute)
+    queue.report('a', retryAfter(30))
+    await clock.advance(10 * second)
+    expect(queue.report('a', retryAfter(seconds))).toBeUndefined()
+    expect(queue.pause?.until).toBe(5 * minute + until * second)
+  })
+
+  test('attempts that were under way do not make a pause longer than a minute', async () => {
+    const { clock, queue } = setUp()
+    queue.report('a', retryAfter(30))
+    await clock.advance(10 * second)
+    queue.report('a', retryAfter(55))
+    expect(queue.pause?.until).toBeLessThanOrEqual(minute)
+  })
+
+  test.each([
+    ['for Retry-After is over at its end', retryAfter(30), false],
+    ['for a refused login lasts until an attempt has got another answer', loginRefused, true],
+  ])('a pause %s', async (_, failure, lasts) => {
+    const { clock, queue } = setUp()
+    queue.report('a', failure)
+    await clock.advance(minute)
+    expect(queue.pause !== undefined).toBe(lasts)
+    queue.report('a', failed)
+    expect(queue.pause).toBeUndefined()
+  })
+
+  test('after a pause, one attempt probes, and each answer doubles their number up to the limit', async () => {
+    const { clock, queue } = setUp()
+    queue.report('a', retryAfter(30))
+    const slots = Array.from({ length: 10 }, () => queue.enter('a'))
+    await clock.advance(30 * second)
+    const counts = [1, 2, 3, 4].map(() => {
+      const { length } = admittedOf(slots)
+      queue.report('a', undefined)
+      return length
+    })
+    expect(counts).toEqual([1, 2, 4, 4])
+  })
+
+  test.each([
+    ['during a pause does not end it', 10, 1],
+    ['after a pause lets the others go', 30, 4],
+  ])('an attempt that hangs %s', async (_, seconds, expected) => {
+    const { clock, queue } = setUp()
+    queue.report('a', retryAfter(30))
+    const slots = Array.from({ length: 10 }, () => queue.enter('a'))
+    await clock.advance(seconds * second)
+    queue.reportSlow()
+    await clock.advanceTo(30 * second)
+    expect(admittedOf(slots)).toHaveLength(expected)
+  })
+
+  test('the probe goes to the receiver whose last success is oldest', () => {
+    const { queue } = setUp()
+    for (const receiver of ['a', 'b', 'a']) queue.report(receiver, undefined)
+    queue.report('a', retryAfter(30))
+    const slots = ['a', 'b'].map((receiver) => queue.enter(receiver))
+    queue.resume()
+    expect(slots.map(({ isAdmitted }) => isAdmitted)).toEqual([false, true])
+  })
+
+  test('a waiting slot is told that a pause has begun', async () => {
+    const { clock, queue } = setUp(1)
+    const onChange = vi.fn()
+    queue.enter('a')
+    void queue.enter('a').changed().then(onChange)
+    queue.report('a', retryAfter(30))
+    await clock.advance(0)
+    expect(onChange).toHaveBeenCalled()
+  })
+
+  test('a slot that was left while it waited is skipped', async () => {
+    const { queue } = setUp(1)
+    const [running, left, next] = [queue.enter('a'), queue.enter('a'), queue.enter('a')]
+    left.leave()
+    running.leave()
+    await settle()
+    expect([left.isAdmitted, next.isAdmitted]).toEqual([false, true])
+  })
+
+  test('closing ends a pause, and allows no further one', () => {
+    const { queue } = setUp()
+    queue.report('a', retryAfter(30))
+    queue.close()
+    expect([queue.report('a', retryAfter(30)), queue.enter('a').isAdmitted]).toEqual([undefined, true])
+  })
 })

@@ -53,9 +53,9 @@ export class AlertStore implements AsyncDisposable {
   /** All alerts, including those in `#pendingResolves`. */
   readonly #alerts: WriteBehindTable<Alert>
   /**
-   * Resolved alerts that count as removed, although a group may still have to notify of their end. They stay on disk
-   * so that this notification is not lost in a restart, and so that a repeated end is recognized. `get` and `all` do
-   * not return them, and a new alert with the same labels is not merged with them.
+   * Resolved alerts that the garbage collection has removed. They stay on disk until their groups have sent the
+   * resolution, and while Prometheus may resend it. `get` and `all` do not return them, and a new alert with the same
+   * labels is not merged with them.
    */
   readonly #pendingResolves = new Set<Fingerprint>()
   /** The alerts that were loaded from disk at the start, and that no client has resent since. */
@@ -151,12 +151,12 @@ export class AlertStore implements AsyncDisposable {
     return this.#alerts.size - this.#pendingResolves.size
   }
 
-  /** Like `get`, but also returns a removed alert whose resolve notification is pending. */
+  /** Like `get`, but also returns a removed alert that is still on disk: see `#pendingResolves`. */
   find(fingerprint: Fingerprint): Alert | undefined {
     return this.#alerts.get(fingerprint)
   }
 
-  /** Like `all`, but also returns removed alerts whose resolve notification is pending. */
+  /** Like `all`, but also returns the removed alerts that are still on disk. */
   includingPendingResolves(): Iterable<Alert> {
     return this.#alerts.values()
   }

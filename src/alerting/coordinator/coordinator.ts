@@ -329,6 +329,7 @@ export class Coordinator {
     this.#services.handovers.check()
   }
 
+  /** Marks the log entries whose alerts have resolved without a notification: see `markAtStart`. */
   #markMissedResolutions(now: Instant): void {
     const { alerts, notificationLog } = this.#options
     const inGroups = this.#alertsInGroups()

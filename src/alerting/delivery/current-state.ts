@@ -23,7 +23,7 @@ export interface RecheckedAlert {
  */
 export interface RecheckScope {
   readonly receiver: string
-  /** Set if `receiver` belongs to an escalation step: the route's own receiver . */
+  /** Set if `receiver` belongs to an escalation step: the route's own receiver. */
   readonly from?: string | undefined
   /**
    * The key of the alert's group. While the group exists, only its route is checked, and no other route to the same

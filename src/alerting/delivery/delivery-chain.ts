@@ -150,8 +150,8 @@ export class DeliveryChain {
 
   /**
    * Records that alerts have resolved while they were suppressed: see `markWithheld`. Returns false if an attempt under
-   * way still has one of them as firing. That attempt will overwrite the log entry, so the next flush must record it
-   * again.
+   * way has an alert as firing that no longer is. That attempt will overwrite the log entry, so the next flush must
+   * record it again.
    */
   withhold(flushed: Notification, withheld: readonly Alert[], group: GroupHandle): boolean {
     markWithheld(flushed, withheld, { notificationLog: this.#options.notificationLog, loops: this.loops })

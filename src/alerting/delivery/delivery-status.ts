@@ -154,7 +154,8 @@ export class DeliveryStatuses {
         if (accepted.state !== 'none') return accepted
         // During a partition, A holds `DiskFull` as new, while B sends it. B's message counts.
         if (!hold && entry.source?.isNew && isOpen(status) && (last?.at ?? 0) >= entry.alert.startsAt.at) return status
-        // The time in the log entry applies to this alert only if the log entry lists the alert.
+        // The entry's time is that of the earlier message only if the entry lists the alert: as held, or else as
+        // firing.
         const hasTime = hold ? status.state !== 'none' : isOpen(status)
         const alertStatus = isOpen(status) ? 'firing' : 'resolved'
         // `DiskFull` is sent at 10:00, resolves without `send_resolved`, and is held at 11:00. The message of 10:00 was

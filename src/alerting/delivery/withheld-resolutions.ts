@@ -47,7 +47,7 @@ export function markWithheld(flushed: Notification, withheld: readonly Alert[], 
 export function markAtStart(labelsOf: (fingerprint: string) => LabelSet | undefined, sources: Sources): void {
   for (const entry of sources.notificationLog.entries()) {
     const last = new LastNotification(entry)
-    // The alerts of an entry from another server may not have arrived yet.
+    // This is empty for an entry from another server, which is so skipped: its alerts may not have arrived yet.
     const listed = last.ownFiring
     const firing = listed.flatMap((fingerprint) => labelsOf(fingerprint) ?? [])
     if (firing.length === listed.length) continue

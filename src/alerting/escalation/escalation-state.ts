@@ -23,8 +23,8 @@ export function withNextStep(notification: Notification, state: EscalationState 
   if (state === undefined) return notification
   const { steps, since, requested } = state
   const own = steps.find(({ id }) => id === notification.path.step?.id)
-  // Someone has asked for this step, or a later one, with "Escalate now". A `nextStep` in the past keeps a rate limit
-  // from holding the page.
+  // Someone has asked for this step, or a later one, with "Escalate now". Even the last step then gets a `nextStep`,
+  // which is in the past, and so keeps a rate limit from holding the page.
   if (own && steps.some((step) => requested.includes(step.id) && step.after >= own.after))
     return { ...notification, nextStep: { at: since, after: own.after } }
   const next = own ? steps.find(({ after }) => after > own.after) : steps[0]

@@ -14,7 +14,7 @@ const stepPhases: readonly FlushPhase[] = [
   leaveResolutionsToDuplicate, // only if two routes have the same matchers and receiver
   prepareFlush, // only with templates in a route's `labels`, or slow regular expressions
   postponeResolutions, // only after a start without stored alerts
-  resolveRetiredPaths, // only for receivers that are no longer in use, after a handover or a reload
+  resolveRetiredPaths, // only for receivers that are no longer in use, after a handover or a reload; not at a step
   removeSuppressed, // * the pipeline's stages: inhibition, time intervals, silences
   deliver, // * see below
 ]

@@ -5,7 +5,7 @@ import type { RenderedRouteLabels } from '../../integrations/rendering/render-ro
 import type { Notification } from '../../model/notification.ts'
 import type { Delivered, Flush, Next } from './flush-context.ts'
 
-/** If the group is flushed again while a worker thread is busy, that flush replaces this one. */
+/** If the group is flushed again while a worker thread is busy, this flush ends, and resolves with false. */
 export function prepareFlush(notification: Notification, flush: Flush, next: Next): Delivered {
   const { generation, silences, endedSilences, bus, group } = flush
   const goOn = ({ labels: routeLabels, failed }: RenderedRouteLabels): Delivered => {

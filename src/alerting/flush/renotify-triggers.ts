@@ -31,6 +31,7 @@ export function withRenotify(notification: Notification, triggers: RenotifyTrigg
   const { path, alerts, now } = notification
   const latest = (startOf: (alert: Alert) => Instant): Instant =>
     alerts.reduce((last, alert) => (isResolvedAt(alert, now) ? last : Math.max(last, startOf(alert))), 0)
+  // An alert that has started after the rollback is sent as usual, so only starts up to the rollback count.
   const missedStart = routeRestoredAt && latest((alert) => Math.min(renotifyOfNew(alert, now).at, routeRestoredAt))
   const isToRouteReceiver = path.step === undefined && path.fallbacks.length === 0
   return withLatestRenotify(notification, [

@@ -75,8 +75,8 @@ export class Generation {
   }
 
   /**
-   * Runs the slow regular expressions of routes and inhibition rules on these labels, in a worker thread. Call this
-   * before the alerts are stored, which routes them at once. Returns undefined if there is nothing to wait for.
+   * Runs the configuration's slow regular expressions on these label sets in a worker thread, and caches the results.
+   * Call this before alerts are stored, which routes them at once. Undefined if there is nothing to wait for.
    */
   computeSlowMatches(labelSets: readonly LabelSet[]): Promise<void> | undefined {
     return this.#options.slowMatches.compute((labels) => this.#matcherLists.findSlowMatcher(labels), labelSets)

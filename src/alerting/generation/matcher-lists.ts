@@ -1,4 +1,4 @@
-// Lists all matchers that a configuration applies to alerts.
+// Finds the matchers of a configuration that have regular expressions, and so may be slow.
 
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import { MatcherIndex } from '../../model/matchers/matcher-index.ts'

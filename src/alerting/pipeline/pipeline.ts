@@ -55,7 +55,7 @@ export class Pipeline {
     )
   }
 
-  /** Returns the alerts that may be sent, without emitting an event. Used between flushes. */
+  /** Returns the alerts that may be sent, without emitting an event. It does not check what a receiver already has. */
   unsuppressed(notification: Notification): readonly Alert[] {
     const passed = runStages(this.#stages, notification, {}).alerts
     if (!notification.notifyResolvedWhenMuted) return passed

@@ -1,7 +1,8 @@
 // The two minutes in which Prometheus resends its alerts to an instance that does not know them: after a start without
 // stored alerts, or a long downtime. Each rule is sent at a time of its own. `HighLatency` may arrive at 10:00:05, and
 // `HostDown`, which has inhibited it for hours, at 10:00:40. So an old alert that a rule may inhibit waits until the
-// period ends. So does the resolution of an old alert: see `mustPostponeResolutions`.
+// period ends. After a start without alerts but with open incidents, resolutions wait too: see
+// `mustPostponeResolutions`.
 
 import * as v from 'valibot'
 import { type Alert, isFromRule, isResolvedAt } from '../../model/alert.ts'
@@ -86,7 +87,7 @@ export class StartupGracePeriod {
     if ((!isOld && startsAt.at >= startedAt) || !isFromRule(alert)) return undefined
     if (isOld) this.#beganAt ??= this.#begin(alert)
     if (isResolvedAt(alert, now)) return this.#resolutionsWaitUntil
-    // In a notification, a firing alert has no end.
+    // `resendPause` needs the stored alert, because the copy in a notification has no `endsAt`.
     const end = isOld ? (this.#beganAt ?? 0) + resendPause(alerts.find(labels.fingerprint) ?? alert) : 0
     const mayBeInhibited = () => config()?.inhibitRules.some(({ targetMatchers }) => matchAll(targetMatchers, labels))
     return end > now && mayBeInhibited() ? end : undefined

@@ -109,13 +109,15 @@ export class UnconfirmedAlerts {
   }
 
   /**
-   * Returns until when an alert causes no notification unless it is resent, or 0. While its resends are probably being
-   * rejected, it most likely still fires, and does not wait. See also `StartupGracePeriod`.
+   * Returns until when an alert causes no notification unless it is resent; a time before `at` if it does not wait.
+   * While its resends are probably being rejected, it most likely still fires, and does not wait. See also
+   * `StartupGracePeriod`.
    * @param at now, or for a forecast a later time
    */
   waitsUntil(copy: Alert, at: Instant): Instant {
     const { alerts, clock } = this.#options
-    // In a notification, a firing alert has no end.
+    // The copy in a notification has no `endsAt`, so the stored alert is read. A forecast moves its wait along with
+    // `at`.
     const alert = copy.extension && !isResolvedAt(copy, at) ? alerts.find(copy.labels.fingerprint) : undefined
     const now = alert ? clock.now() : at
     if (!alert?.extension?.resendDueAt || !isUnconfirmed(alert, now)) return this.#gracePeriod?.endFor(copy, at) ?? 0

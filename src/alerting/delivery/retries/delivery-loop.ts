@@ -22,7 +22,8 @@
 //   comparing. The next flush of the group tries again.
 // - recording: the loop writes the entry in the notification log, and goes back to comparing.
 // - backing off: the loop waits before the next attempt, longer after each failure. Then it goes back to comparing. A
-//   flush, a reload and a success of another group end the wait early, unless the service has asked for it.
+//   reload ends the wait early. So do a flush and a success of another group, unless the service has sent
+//   `Retry-After`.
 //
 // The loop conflates notifications: a newer notification replaces the one that waits for an attempt, but not the one
 // whose attempt is under way. So a loop holds at most two notifications, however long a receiver is down. The back-off

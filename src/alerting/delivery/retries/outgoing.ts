@@ -248,8 +248,8 @@ export class Outgoing {
     const isUnsent = ({ labels }: Alert): boolean =>
       notDue.has(labels.fingerprint) && !firingMessage(deliveryStatusOf(labels))
     const hasFiring = alerts.some((alert) => !isResolvedAt(alert, now) && !isUnsent(alert))
-    // If nothing else fires, a resolved alert stays: it closes the step's incident, or else the rate limit drops it
-    // (`admissionOf`). A dead letter has no `mayRetry` and bypasses the rate limit, so there it is left out.
+    // A resolved alert is left out only if it was merely held while others fire, or if this is a dead letter (no
+    // `mayRetry`). Otherwise, it closes the step's incident, or the rate limit drops it (`admissionOf`).
     const staysResolved = (alert: Alert): boolean =>
       this.mayRetry && isResolvedAt(alert, now) && !(hasFiring && isOnlyHeld(deliveryStatusOf(alert.labels)))
     return { ...this.#notification, alerts: alerts.filter((alert) => !isUnsent(alert) || staysResolved(alert)) }

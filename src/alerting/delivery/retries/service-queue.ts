@@ -127,7 +127,8 @@ export class ServiceQueue {
     const { isPaused } = this.#queue
     const now = this.#clock.now()
     const until = now + length
-    // Attempts that were under way may each answer 429 later. They extend the pause to `maxPause` at most.
+    // Attempts that were under way may each answer 429 later. One that would extend the pause beyond `maxPause` is
+    // ignored.
     if (isPaused && (until <= (this.#pause?.until ?? 0) || until > this.#pausedAt + maxPause)) return undefined
     if (!isPaused) this.#pausedAt = now
     this.#queue.pause()

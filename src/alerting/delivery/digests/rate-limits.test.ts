@@ -1,6 +1,17 @@
 // Receivers with a rate limit, and their digests.
 
 import { expect, test } from 'vitest'
+import { notificationWith } from '../../../../test/support/delivery.ts'
+import {
+  digestAt,
+  digestOf,
+  ended,
+  fires,
+  heldEntry,
+  queueBench,
+  time,
+  webhookOf,
+} from '../../../../test/support/delivery-bench.ts'
 import { type Timeline, timeline } from '../../../../test/support/timeline/timeline.ts'
 import { playTimeline } from '../../../../test/support/timeline/timeline-player.ts'
 import { openVirtualTestbed } from '../../../../test/support/timeline/timeline-virtual.ts'
@@ -19,6 +30,9 @@ import {
   webhook,
   type YamlObject,
 } from '../../../../test/support/timeline/timeline-words.ts'
+import type { Alert } from '../../../model/alert.ts'
+import { minute } from '../../../model/time/instant.ts'
+import { RateLimits } from './rate-limits.ts'
 
 const lasting = (name: string, labels = {}) => alert(name, { labels, startsAt: 'now', endsAt: '+60d' })
 const route = { group_wait: '30s', group_interval: '1m', repeat_interval: '1h', group_by: ['alertname'] }
@@ -266,4 +280,51 @@ test('a receiver shows when its digest is sent after a reload has shortened the 
   )
   const { body } = await testbed.call({ method: 'GET', path: '/api/tocsin/v1/receivers' })
   expect(body).toContain('"digest":{"alerts":1,"dueAt":"2026-01-05T12:05:00.000Z"}')
+})
+
+/** `team` may send this many notifications in ten minutes. */
+function limitedTo(notifications: number) {
+  const bench = queueBench()
+  const limits = new RateLimits(bench)
+  limits.configure([{ name: 'team', rateLimit: { notifications, per: 10 * minute } }])
+  /** Resolves with the data for the log if the group's notification is held, and with `sent` otherwise. */
+  const offer = async (groupKey: string, alerts: readonly Alert[] = [fires('A')]) => {
+    const unknown = { firing: [], resolved: [], previous: undefined, lastNotified: undefined, hasIncident: false }
+    const update = { ...unknown, alerts, reason: 'first notification' } as const
+    return (await limits.hold(update, notificationWith({ groupKey, alerts }), webhookOf('team'))) ?? 'sent'
+  }
+  return { ...bench, limits, offer }
+}
+
+test('a limit of two lets two groups pass in each window, however often they are retried', async () => {
+  const { offer, until } = limitedTo(2)
+  const results = [await offer('one'), await offer('one'), await offer('two'), await offer('three')]
+  expect(results).toMatchObject(['sent', 'sent', 'sent', { tocsinDigestAt: time('10:10') }])
+  await until('10:10')
+  expect(await offer('three')).toBe('sent')
+})
+
+test('an alert is not added to a digest that was sent ahead of its time', async () => {
+  const { offer, log, limits } = limitedTo(1)
+  await offer('other')
+  await log(digestAt('10:10').groupKey, [fires('B')])
+  await offer('group')
+  expect(limits.digestOf('team')).toEqual({ alerts: 1, dueAt: time('10:10') + 1 })
+})
+
+test('the log remembers when held alerts were last sent', async () => {
+  const { offer, log, until } = limitedTo(1)
+  await log('group', [fires('A')])
+  await until('10:05')
+  await offer('other')
+  expect(await offer('group', [fires('A'), fires('New')])).toMatchObject({ tocsinSentAt: time('10:00') })
+})
+
+test('a held alert is new again after another digest has resolved its earlier episode', async () => {
+  const { queue, announce, until } = limitedTo(1)
+  const again = fires('A', '10:05')
+  await until('10:10')
+  await queue.add([heldEntry(again, { dueAt: '10:20', isNew: false })])
+  announce(digestOf([ended('A', '10:03')]))
+  expect(queue.get(digestAt('10:20').groupKey)?.entries.get(again.labels.fingerprint)?.[0]?.source?.isNew).toBe(true)
 })

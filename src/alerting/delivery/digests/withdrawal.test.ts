@@ -26,3 +26,8 @@ test.each([
   const entry = outboxFormat.decode(JSON.parse(JSON.stringify(outboxFormat.encode(held))))!
   expect(afterSending(entry, { ...message, alert: sent }, 10)?.source?.isNew).toBe(expected)
 })
+
+test('an entry that needs no change is the same object, so that it is not written again', () => {
+  const entry = { envelope: digestEnvelope(of, 100), alert: firingAt(2), source: { groupKey: 'own', isNew: true } }
+  expect(afterSending(entry, { ...byDigest, alert: resolvedAt(1) }, 10)).toBe(entry)
+})

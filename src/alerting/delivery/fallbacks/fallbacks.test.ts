@@ -1,6 +1,16 @@
 // Receivers that fail, and the fallbacks that stand in for them.
 
 import { expect, test } from 'vitest'
+import {
+  chainBench,
+  deliverySources,
+  digestAt,
+  ended,
+  fires,
+  time,
+  timeText,
+  webhookOf,
+} from '../../../../test/support/delivery-bench.ts'
 import { type Timeline, timeline } from '../../../../test/support/timeline/timeline.ts'
 import type { Behaviour } from '../../../../test/support/timeline/timeline-case.ts'
 import {
@@ -18,6 +28,9 @@ import {
   webhook,
   type YamlObject,
 } from '../../../../test/support/timeline/timeline-words.ts'
+import { directPath, idOf } from '../../../model/delivery-path.ts'
+import type { DeliveryPolicy } from '../../../model/delivery-policy.ts'
+import { minute } from '../../../model/time/instant.ts'
 
 const lasting = (name: string, labels = {}) => alert(name, { labels, startsAt: 'now', endsAt: '+60d' })
 const configOf = ({ a, b, route }: Readonly<Record<string, YamlObject>> = {}) =>
@@ -223,3 +236,214 @@ test('the history has the beginning and the end', () =>
       '5m30s notification sent: A to webhook[0] (first notification)',
       '5m30s fallback ended',
     ))
+
+// The remaining tests flush one group by hand, without a server.
+
+const [db1, db2] = [fires('db-1'), fires('db-2')]
+const to = (receiver: string, isMember = false) => ({ receiver, after: 2 * minute, isMember })
+
+/** `team` fails. Its fallback is `backup`, whose fallback is `last`, each after two minutes. */
+function failing(team: Partial<DeliveryPolicy> = {}, sources = deliverySources()) {
+  const policies = [
+    { name: 'team', fallback: to('backup'), ...team },
+    { name: 'backup', fallback: to('last') },
+    { name: 'last' },
+  ]
+  const bench = chainBench(policies, sources)
+  const outages: string[] = []
+  for (const type of ['fallback started', 'fallback ended'] as const)
+    bench.bus.on(type, ({ receiver }) => outages.push(`${timeText(bench.clock.now())} ${receiver}: ${type}`))
+  bench.answers.team = 'fails'
+  return { ...bench, outages }
+}
+
+/** At 10:02, `backup` has been tried with db-1 and db-2. */
+async function standingIn(backup: 'works' | 'fails' = 'works') {
+  const bench = failing()
+  bench.answers.backup = backup
+  await bench.flush(db1, db2)
+  await bench.until('10:02')
+  bench.answers.backup = 'works'
+  bench.accepted.length = 0
+  return bench
+}
+
+test('an outage lasts through a reload that keeps the fallback, until the receiver accepts a message', async () => {
+  const { fallbacks, answers, outages, flush, until } = await standingIn()
+  fallbacks.configure(new Map([['team', to('backup')]]))
+  await until('10:05')
+  expect(fallbacks.standsInSince('team')).toBe(time('10:02'))
+  answers.team = 'works'
+  await flush(db1, db2)
+  expect(outages).toEqual(['10:02 team: fallback started', '10:05 team: fallback ended'])
+})
+
+test('an outage ends when another instance has reached the receiver', async () => {
+  const { answers, outages, flush, log, waitUntil, until } = await standingIn()
+  answers.team = waitUntil('10:04')
+  await flush(db1, db2)
+  await log('group', [db1, db2])
+  await until('10:03')
+  expect(outages.at(-1)).toBe('10:02:10 team: fallback ended')
+})
+
+test('no outage begins for an alert that was silenced after its flush', async () => {
+  const { server, outages, flush, until } = failing()
+  await flush(db1)
+  server.rechecks['db-1'] = { verdict: 'suppressed' }
+  await until('10:04')
+  expect(outages).toEqual([])
+})
+
+test.each([
+  ['waits until the state of the alerts can be read', false, ['10:03 backup: db-1']],
+  ['is not notified if the group is dropped meanwhile', true, []],
+])('the fallback %s', async (_, isDropped, expected) => {
+  const { fallbacks, group, server, accepted, flush, waitUntil, until } = failing()
+  await flush(db1)
+  server.preparing = waitUntil('10:03')
+  await until('10:02:30')
+  if (isDropped) fallbacks.drop(group)
+  await until('10:04')
+  expect(accepted).toEqual(expected)
+})
+
+test('the wait for the fallback goes on after a restart', async () => {
+  const before = failing()
+  await before.flush(db1)
+  await before.until('10:01')
+  const { accepted, flush, until } = failing({}, deliverySources({ storage: before.storage, start: '10:01' }))
+  await flush(db1)
+  await until('10:04')
+  expect(accepted).toEqual(['10:02 backup: db-1'])
+})
+
+test('an alert that fires undelivered until 10:03, and again from 10:04, reaches the fallback at 10:05', async () => {
+  const { accepted, flush, until } = failing({ fallback: { receiver: 'backup', after: 5 * minute } })
+  await flush(db1)
+  await until('10:03')
+  await flush(ended('db-1', '10:03'))
+  await until('10:04')
+  await flush(fires('db-1', '10:04'))
+  await until('10:10')
+  expect(accepted).toEqual(['10:05 backup: db-1'])
+})
+
+test('the wait begins again when a slow receiver accepts an earlier flush', async () => {
+  const { answers, accepted, flush, waitUntil, until } = failing()
+  answers.team = waitUntil('10:01')
+  await flush(db1)
+  answers.team = 'fails'
+  await flush(db1, db2)
+  await until('10:04')
+  expect(accepted).toEqual(['10:01 team: db-1', '10:03 backup: db-1 db-2'])
+})
+
+test('a flush does not postpone the second fallback', async () => {
+  const { answers, accepted, flush, until } = await standingIn('fails')
+  answers.backup = 'fails'
+  await until('10:03')
+  await flush(db1, db2)
+  await until('10:06')
+  expect(accepted).toEqual(['10:04 last: db-1 db-2'])
+})
+
+test('dropping a group ends the retries to its fallback', async () => {
+  const { fallbacks, group, accepted, until } = await standingIn('fails')
+  fallbacks.drop(group)
+  await until('10:10')
+  expect(accepted).toEqual([])
+})
+
+test('a retry does not page the fallback for an alert that has resolved since', async () => {
+  const { accepted, flush, until } = await standingIn('fails')
+  await flush(ended('db-1', '10:02'), db2)
+  await until('10:04')
+  expect(accepted).toEqual(['10:02:10 backup: -db-1 db-2'])
+})
+
+test('a resolution that waits for the fallback is not sent if the alert fires again', async () => {
+  const { answers, accepted, flush, until } = await standingIn()
+  Object.assign(answers, { team: 'works', backup: 'fails' })
+  await flush(db1, db2)
+  await until('10:03')
+  await flush(ended('db-1', '10:03'), db2)
+  Object.assign(answers, { team: 'fails', backup: 'works' })
+  await flush(fires('db-1', '10:03'), db2, fires('db-3'))
+  await until('10:04')
+  expect(accepted).toEqual(['10:02 team: db-1 db-2', '10:03 team: -db-1 db-2'])
+})
+
+test.each([
+  ['keeps a resolution that the fallback cannot be sent yet', [ended('db-1', '10:02'), db2], false],
+  ['has nothing to keep if no alert has resolved', [db1, db2], true],
+])('with notify_resolved_when_muted, a silenced group %s', async (_, alerts, isDelivered) => {
+  const { fallbacks, group, answers, server, notificationOf } = await standingIn()
+  answers.team = 'works'
+  server.rechecks = { 'db-1': { verdict: 'suppressed' }, 'db-2': { verdict: 'suppressed' } }
+  expect(await fallbacks.notify(notificationOf(alerts, { notifyResolvedWhenMuted: true }), group)).toBe(isDelivered)
+})
+
+test('the fallback is not sent a resolution that the group only keeps for a retired path', async () => {
+  const { server, accepted, flush, until } = failing()
+  await flush(db1)
+  server.group = [db1, ended('db-2', '09:55')]
+  await until('10:04')
+  expect(accepted).toEqual(['10:02 backup: db-1'])
+})
+
+test('the destinations say when the fallback is due, and list it once after it was notified', async () => {
+  const { fallbacks, group, notificationOf, flush, until } = failing()
+  const destinations = () =>
+    fallbacks
+      .destinationsOf(notificationOf([db1]), group)
+      .map(({ notification, dueAt }) => [notification.receiver, dueAt])
+  await flush(db1)
+  expect(Object.fromEntries(destinations())).toEqual({ backup: time('10:02') })
+  await until('10:02')
+  expect(destinations()).toEqual(['team', 'backup', 'last'].map((name) => [name, undefined]))
+})
+
+test("a fallback knows of a group's alert that it has got in a digest", async () => {
+  const { fallbacks, notificationOf, flush, until } = failing({ rateLimit: { notifications: 0, per: 10 * minute } })
+  await flush(db1)
+  await until('10:12')
+  expect(fallbacks.standInsFor(notificationOf([db1]))[0]?.deliveryStatusOf(db1.labels)).toMatchObject({
+    state: 'named',
+    digestKey: expect.stringContaining(digestAt('10:10').groupKey),
+  })
+})
+
+test.each([
+  ['receiver', 'group', 'team', 'group:{fallback_for="team"}', 'backup'],
+  ['fallback', 'group:{fallback_for="team"}', 'backup', 'group', 'team'],
+])(
+  'a new episode outdates what the %s has, if the other one got the resolution',
+  async (_, groupKey, receiver, otherKey, other) => {
+    const { fallbacks, notificationOf, log, until } = failing()
+    await until('10:30')
+    await log(otherKey, [ended('db-1', '10:30')], { integration: webhookOf(other) })
+    const again = fires('db-1', '11:00')
+    const starts = fallbacks.episodeStartsOf(notificationOf([again], { groupKey, receiver }))
+    expect(starts.map((startOf) => startOf(again))).toContain(time('10:30'))
+  },
+)
+
+test.each([
+  [
+    'a rota has a key for its member',
+    { team: to('night', true) },
+    ['group:{tocsin_member="night"}:{fallback_for="team"}:night'],
+  ],
+  ['an incident from before version 0.5 keeps its key', { team: to('day', true) }, ['group:{fallback_for="team"}:day']],
+  ['a member does not stand in for itself', { team: to('team', true) }, []],
+  ['nor for its own fallback', { team: to('b'), b: to('team', true) }, ['group:{fallback_for="team"}:b']],
+])('as a fallback, %s', async (_, configured, expected) => {
+  const { fallbacks, log } = failing()
+  await log('group:{fallback_for="team"}', [db1], { integration: webhookOf('day') })
+  fallbacks.configure(new Map(Object.entries(configured)))
+  expect(fallbacks.chainOf({ path: directPath('group'), receiver: 'team' }).map(idOf)).toEqual([
+    'group:team',
+    ...expected,
+  ])
+})

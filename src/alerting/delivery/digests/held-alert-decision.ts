@@ -44,7 +44,7 @@ export interface DigestFacts {
   readonly hasNext: boolean
   /**
    * True if the alert was new to the integration when it was held. False if an earlier message had reported it as
-   * firing. Undefined for a notice.
+   * firing. Undefined for a notice, and for an entry from an earlier version.
    */
   readonly isNew: boolean | undefined
   /** The integration's delivery status for the alert from this digest. */

@@ -25,8 +25,8 @@ export interface OpenDigestsOptions extends DeliverySources {
 }
 
 /**
- * A sent digest whose incident is still open. `alert` is the closing summary, and `envelope` addresses the integration
- * that accepted the digest.
+ * A sent digest whose incident is still open. `alert` is the closing summary. `envelope` has the integration that
+ * accepted the digest, and as `dueAt` the time of the digest's flush.
  */
 interface OpenDigest extends OutboxEntry {
   /** The fingerprints of the alerts that the digest has listed as firing. */
@@ -162,9 +162,9 @@ export class OpenDigests {
   }
 
   /**
-   * Returns the alerts whose resolutions no group will send. At a fallback, these are all alerts that the digest listed
-   * as firing. At the receiver itself, they are the alerts that had already resolved when the digest listed them as
-   * firing.
+   * Returns the alerts whose resolutions no group will send. At a fallback, these are all that the digest listed as
+   * firing. At the receiver itself, it is an alert that resolved at 10:09 on another instance, and that this instance
+   * still listed as firing in the digest of 10:10.
    */
   #alertsToResolve(key: string): readonly Alert[] {
     const digest = this.#open.get(key)

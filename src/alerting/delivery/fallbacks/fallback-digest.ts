@@ -22,8 +22,8 @@ interface Sources {
 }
 
 /**
- * Removes the alerts from a digest that the fallback already got from their groups, or gets with another digest. A
- * notification that is not a digest is returned unchanged.
+ * Removes the alerts from a digest that the fallback already got from their groups, or gets with another digest. Any
+ * other notification, and a digest that has left the queue, is returned unchanged.
  */
 export function withoutKnownAlerts(digest: Notification, fallback: Destination, sources: Sources): Notification {
   const { queue, loops, statuses, isUndelivered } = sources
@@ -61,7 +61,8 @@ export function withoutKnownAlerts(digest: Notification, fallback: Destination, 
   const waitsHere = (status: DeliveryStatus): boolean =>
     status.state === 'held' &&
     isOpen(status) &&
-    // The first fallback got the alert with only one of several digests, so for a second fallback any digest counts.
+    // `DiskFull` waits in the digests of 10:00 and 10:10, and the first fallback was handed only one. So for that
+    // fallback's own fallback, any digest counts.
     (status.digestKey === groupKey || path.fallbacks.length > 0)
   const inGroup = statuses.byGroup(digestOf)
   const missed = unknown.filter(

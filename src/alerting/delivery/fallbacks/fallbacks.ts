@@ -80,7 +80,7 @@ interface Outage {
 export class Fallbacks implements DeliveryLayer {
   readonly #options: FallbacksOptions
   readonly #undelivered = new Map<GroupHandle, Undelivered>()
-  /** The values of `Undelivered.since` by `outageKey`, so that restarts do not postpone a fallback. */
+  /** `Undelivered.since` by `outageKey`, saved at the first check, so that restarts do not postpone a fallback. */
   readonly #saved: RecordCollection<Instant>
   /**
    * Since when each receiver has been failing. With `fallback_after: 5m`, `DiskFull` fires undelivered from 10:00 to
@@ -126,8 +126,8 @@ export class Fallbacks implements DeliveryLayer {
     const fallback = this.#fallbackOf(notification)
     const accepted = this.#options.loops.notify(notification, group)
     const redirected = this.#redirected.get(group)
-    // A resolution that waits for the fallback is outdated if its alert fires again. Otherwise, this flush sends it
-    // anew.
+    // Outside an outage, only resolutions wait for the fallback. They are dropped, because an alert may fire again.
+    // `#sendResolved` sends those anew that are still true.
     if (redirected && !this.#outages.get(notification.receiver)?.groups.has(group)) this.drop(redirected)
     if (fallback === undefined) return accepted
     this.#watch(notification, group, fallback)
@@ -463,7 +463,5 @@ function withoutEarlierResolutions(rechecked: Notification, flushed: Notificatio
   const passed = new Set(flushed.alerts.map(({ labels }) => labels.fingerprint))
   const isEarlier = (alert: Alert): boolean =>
     isResolvedAt(alert, flushed.now) && alert.updatedAt.at < flushed.now && !passed.has(alert.labels.fingerprint)
-  return isFromOutbox(flushed.path)
-    ? rechecked
-    : { ...rechecked, alerts: rechecked.alerts.filter((alert) => !isEarlier(alert)) }
+  return { ...rechecked, alerts: rechecked.alerts.filter((alert) => !isEarlier(alert)) }
 }

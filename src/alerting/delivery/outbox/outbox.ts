@@ -212,8 +212,13 @@ export class Outbox {
         now,
       })
     const alerts = all.map(({ alert }) => alert)
-    const isOutdated = alerts.some(currentState.isOutdated)
-    return { listed: isOutdated ? [] : alerts, finished: isOutdated ? all : [], late: [], lost: [], outcomes: [] }
+    return {
+      listed: alerts,
+      finished: alerts.some(currentState.isOutdated) ? all : [],
+      late: [],
+      lost: [],
+      outcomes: [],
+    }
   }
 
   async #postpone(entries: RecheckedDigest['late'], integration: IntegrationRef): Promise<void> {

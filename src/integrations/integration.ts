@@ -231,17 +231,17 @@ async function accessToken(
 /** If a service refuses a message in the readable style, for example for its markup, sends a short one instead. */
 async function sendOrShorten<C extends EntryConfig, G, M>(bound: Bound<C, G, M>, call: Call): Promise<AttemptResult> {
   const { style = call.delivery.style } = bound.entry
-  if (!style?.isReadable) return sendOnce(bound, { ...call, style })
+  if (!style?.isReadable) return makeAttempt(bound, { ...call, style })
   let status = 0
-  const result = await sendOnce(bound, { ...call, style, onStatus: (answered) => (status = answered) })
+  const result = await makeAttempt(bound, { ...call, style, onStatus: (answered) => (status = answered) })
   if (result.sent || !mayBeRefusedForItsText(result, status)) return result
-  const short = await sendOnce(bound, { ...call, style: { ...style, isShort: true } })
+  const short = await makeAttempt(bound, { ...call, style: { ...style, isShort: true } })
   if (!short.sent) return short.retry ? short : result
   const problem = { reason: result.reason, error: `a short message has replaced one that was refused: ${result.error}` }
   return { ...short, problems: [problem, ...(short.problems ?? [])] }
 }
 
-async function sendOnce<C extends EntryConfig, G, M>(bound: Bound<C, G, M>, call: Call): Promise<AttemptResult> {
+async function makeAttempt<C extends EntryConfig, G, M>(bound: Bound<C, G, M>, call: Call): Promise<AttemptResult> {
   const { entry, context, service, payloads } = bound
   const { alerts } = call.delivery
   const secrets = new AttemptSecrets([entry.config, context.secrets])

@@ -59,7 +59,7 @@ export class Coordinator {
   #startAt: Instant
   /** Undefined before the first load. */
   #context: FlushContext | undefined
-  /** The widest scope that the callers who share the next load have asked for. */
+  /** What the next load reads. It is only the Kubernetes resources, unless one of its callers has asked for all. */
   #nextScope: LoadScope = 'all'
   readonly #shareNextLoad = shareNextRun(() => this.#load())
 
@@ -73,7 +73,7 @@ export class Coordinator {
       services: () => this.#services,
       context: () => this.flushContext,
       current: () => this.current,
-      loaded: () => this.#current,
+      loaded: () => this.#loaded,
       startAt: () => this.#startAt,
       onAlertsChanged: (alerts, now) => this.#alertsChanged(alerts, now),
     })
@@ -89,7 +89,7 @@ export class Coordinator {
     clock.onSuspension((length) => {
       if (this.#startAt > clock.now() - length) this.#startAt += length
     })
-    this.#gcTimer = every(clock, inhibitorGcInterval, () => this.#current?.inhibitor.dropResolved(clock.now()))
+    this.#gcTimer = every(clock, inhibitorGcInterval, () => this.#loaded?.inhibitor.dropResolved(clock.now()))
   }
 
   /**
@@ -104,8 +104,9 @@ export class Coordinator {
   /**
    * Resolves when the flushes that came due during a downtime have begun. Await this before accepting alerts.
    *
-   * The last process may have sent `DiskFull`, and been killed before it wrote the log entry. If `DiskFull` resolved
-   * before the overdue flush, the receiver would seem not to know it, and would never get the resolution.
+   * A timer with a receiver's key runs after that receiver's overdue flushes, which is what this waits for. The last
+   * process may have sent `DiskFull`, and been killed before it wrote the log entry. If `DiskFull` resolved before the
+   * overdue flush, the receiver would seem not to know it, and would never get the resolution.
    */
   overdueGroupsFlushed(): Promise<unknown> {
     return Promise.all(this.current.receivers.keys().map((receiver) => pause(this.#options.clock, 0, receiver)))
@@ -129,7 +130,7 @@ export class Coordinator {
 
   /** Returns the open groups with this key. There are none before the first load. */
   groupsWithKey(key: string): readonly Group[] {
-    return this.#current?.dispatcher.groupsWithKey(key) ?? []
+    return this.#loaded?.dispatcher.groupsWithKey(key) ?? []
   }
 
   /**
@@ -160,9 +161,9 @@ export class Coordinator {
     const { alerts, clock } = this.#options
     const now = clock.now()
     this.#startAt += by
-    if (this.#current === undefined) return
-    for (const alert of alerts.all()) this.#current.inhibitor.alertChanged(alert, now)
-    for (const group of this.#current.dispatcher.groups())
+    if (this.#loaded === undefined) return
+    for (const alert of alerts.all()) this.#loaded.inhibitor.alertChanged(alert, now)
+    for (const group of this.#loaded.dispatcher.groups())
       group.clockStepped(by, (fingerprint) => alerts.find(fingerprint))
     this.escalator.clockStepped(by)
     this.#services.handovers.check()
@@ -184,7 +185,7 @@ export class Coordinator {
     this.#services.endedSilences[Symbol.dispose]()
     this.#services.handovers.stop()
     this.deliveries.stop()
-    this.#current?.dispatcher.stop()
+    this.#loaded?.dispatcher.stop()
   }
 
   /** Aborts the current attempts. */
@@ -193,7 +194,7 @@ export class Coordinator {
     await this.deliveries.loops.close()
   }
 
-  get #current(): Generation | undefined {
+  get #loaded(): Generation | undefined {
     return this.#context?.generation
   }
 
@@ -202,19 +203,19 @@ export class Coordinator {
    * loaded from disk but the groups have not been opened yet.
    */
   #alertsInGroups(): ReadonlySet<Fingerprint> | undefined {
-    if (this.#current === undefined) return undefined
+    if (this.#loaded === undefined) return undefined
     const found = new Set<Fingerprint>()
-    for (const group of this.#current.dispatcher.groups()) {
+    for (const group of this.#loaded.dispatcher.groups()) {
       for (const { labels } of group.alerts) found.add(labels.fingerprint)
     }
     return found
   }
 
   #alertsChanged(alerts: readonly Alert[], now: Instant): void {
-    if (this.#current === undefined) return
+    if (this.#loaded === undefined) return
     const span = this.#options.traceDispatch?.(alerts.length)
-    for (const alert of alerts) this.#current.inhibitor.alertChanged(alert, now)
-    this.#current.dispatcher.dispatch(alerts, now)
+    for (const alert of alerts) this.#loaded.inhibitor.alertChanged(alert, now)
+    this.#loaded.dispatcher.dispatch(alerts, now)
     span?.end()
   }
 
@@ -312,7 +313,7 @@ export class Coordinator {
   #swap(next: Generation): void {
     const { alerts, clock } = this.#options
     const now = clock.now()
-    const replaced = this.#current
+    const replaced = this.#loaded
     for (const alert of alerts.all()) next.inhibitor.alertChanged(alert, now)
     this.#services.endedSilences.setDefault(next.config.silenceDefaults?.renotify ?? false)
     this.#context = { ...this.#services, generation: next }

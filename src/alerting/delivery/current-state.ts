@@ -48,7 +48,7 @@ export interface CurrentState {
    * as resolved.
    */
   recheck(alerts: readonly Alert[], scopeOf: (alert: Alert) => RecheckScope): readonly RecheckedAlert[]
-  /** Adds the hints, such as `renotify`, that a flush with these alerts would have. */
+  /** Sets `renotify`, `nextStep` and `notDue` as a flush with these alerts would: see flush/delivery-hints.ts. */
   withDeliveryHints(notification: Notification): Notification
   /** Returns the alerts of the notification's group, or no alerts if the group no longer exists. */
   groupOf(notification: Notification): Iterable<Alert>

@@ -246,7 +246,7 @@ export class Group {
    */
   clockStepped(by: Duration, find: (fingerprint: Fingerprint) => Alert | undefined): void {
     for (const alert of [...this.#alerts]) this.#alerts.set(find(alert.labels.fingerprint) ?? alert)
-    // The remaining time until the next flush does not change, so the timer does not have to be set again.
+    // Timers run on the monotonic clock, so the flush is as far away as before. Only its wall-clock time changes.
     this.#nextFlush += by
     this.#resolvedNotifiedThrough += by
     this.#owner.onTimerChange(this)

@@ -32,7 +32,7 @@ export function nextNotification(group: Group, now: Instant, context: FlushConte
   const snapshot = snapshotOf(group, now)
   const firstMessageAt = (at: Instant): Instant | undefined => {
     const duty = rotas.dutyAt(snapshot.receiver, at)
-    const forMember = duty ? retiredPaths.leftToMember(snapshot, group, at) : snapshot
+    const forMember = duty ? retiredPaths.asSentToMember(snapshot, group, at) : snapshot
     const forecaster = new Forecaster(forMember, { ...flushesOf(group, context), duty }, context)
     const [own] = deliveries.rotaDelivery.destinationsOf({ ...snapshot, now: at }, group)
     const times = own?.targets.flatMap((target) => forecaster.next(target)?.at ?? []) ?? []

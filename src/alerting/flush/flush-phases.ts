@@ -1,5 +1,6 @@
 // What happens between the flush of a group and the request to a receiver, in order. Alertmanager's list is in
-// notify/notify.go (PipelineBuilder.New). For the plain case, read only the lines marked with *.
+// notify/notify.go (PipelineBuilder.New). Before that, an alert has passed `AlertStore.put`, `Dispatcher.dispatch` and
+// its `Group`. For the plain case, read only the lines marked with *.
 
 import type { Notification } from '../../model/notification.ts'
 import type { Group } from '../dispatch/group.ts'

@@ -34,30 +34,23 @@ export class Handovers {
 
   /** Call this after each load of the configuration, and after a step of the clock. */
   check(): void {
-    const { clock, rotas, current, bus, onChange } = this.#options
+    const { clock, rotas, current } = this.#options
     const { route: root, timeIntervals } = current().config
-    const now = clock.now()
-    const last = this.#last
+    const [now, last] = [clock.now(), this.#last]
     const onCall = new Map(rotas.all.keys().map((name) => [name, rotas.resolve(name, now)]))
-    const changed = [...onCall].filter(([name, member]) => last && last.onCall.get(name) !== member)
-    this.#last = { at: now, onCall }
-    for (const [rota, receiver] of changed) bus.emit({ type: 'shift began', rota, receiver })
-    if (changed.length > 0) onChange()
-
     const shifts = [...walkRoutes(root).filter((route) => isShift(route, timeIntervals))]
-    const begun = new Set(
-      shifts.filter((route) => last && this.#startOfShift(route, { first: last.at + 1, last: now })),
-    )
-    const hasHandover = ({ route, nextFlush }: Group): boolean =>
-      last === undefined
-        ? // The process was not running, so compare with the group's last regular flush.
-          this.firstIn(route, { first: nextFlush - route.groupInterval + 1, last: now }) !== undefined
-        : begun.has(route) || changed.some(([name]) => receiversOf(route).includes(name))
-    const isNeeded = last === undefined ? onCall.size + shifts.length > 0 : changed.length + begun.size > 0
-    // A group that still waits for its first flush keeps its group_wait.
-    for (const group of isNeeded ? current().dispatcher.groups() : [])
-      if (group.timer.flushes > 0 && hasHandover(group)) group.flushSoon()
-
+    this.#last = { at: now, onCall }
+    if (last !== undefined) {
+      const changed = [...onCall].filter(([rota, member]) => last.onCall.get(rota) !== member)
+      const begun = shifts.filter((route) => this.#startOfShift(route, { first: last.at + 1, last: now }))
+      if (changed.length + begun.length > 0) this.#handOver(new Map(changed), new Set(begun))
+    } else if (onCall.size + shifts.length > 0) {
+      // The process has just started. A handover may have happened since a group's last regular flush.
+      this.#flush(({ route, nextFlush }) => {
+        return this.firstIn(route, { first: nextFlush - route.groupInterval + 1, last: now }) !== undefined
+      })
+    }
+    // The first boundary is `now` itself.
     const [, boundary = now + day] = boundaries(intervalsOf(shifts, timeIntervals), { first: now, last: now + day })
     const next = Math.min(rotas.nextChange(now), shifts.length > 0 ? boundary : Number.POSITIVE_INFINITY)
     this.#timer?.cancel()
@@ -76,6 +69,19 @@ export class Handovers {
   stop(): void {
     this.#last = undefined
     this.#timer?.cancel()
+  }
+
+  /** @param members the new member of each rota that has changed */
+  #handOver(members: ReadonlyMap<string, string>, begun: ReadonlySet<Route>): void {
+    for (const [rota, receiver] of members) this.#options.bus.emit({ type: 'shift began', rota, receiver })
+    if (members.size > 0) this.#options.onChange()
+    this.#flush(({ route }) => begun.has(route) || receiversOf(route).some((name) => members.has(name)))
+  }
+
+  /** A group that still waits for its first flush keeps its `group_wait`. */
+  #flush(hasHandover: (group: Group) => boolean): void {
+    for (const group of this.#options.current().dispatcher.groups())
+      if (group.timer.flushes > 0 && hasHandover(group)) group.flushSoon()
   }
 
   #startOfShift(route: Route, span: TimeSpan): Instant | undefined {

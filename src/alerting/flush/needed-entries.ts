@@ -17,19 +17,14 @@ export function isStillNeeded(entry: LogEntry, context: FlushContext, now: Insta
   const path = pathOfKey(entry.groupKey)
   const hasLinks = generation.receivers.get(entry.receiver)?.some((integration) => integration.hasLinks) === true
   return generation.dispatcher.groupsWithKey(path.group).some(({ route, alerts }) => {
+    const { notifyResolvedWhenMuted, receiver, groupInterval, repeatInterval } = route
+    const isNeverRepeated =
+      outlastsRepeats({ path, hasLinks, notifyResolvedWhenMuted }) ||
+      repeatInterval + groupInterval >= retention ||
+      // If a reload has put a rota in place of the entry's receiver, `RetiredPaths` needs the entry.
+      generation.config.rotas.has(receiver)
     // A resolved alert counts for one more `group_interval`, in which a flush sends its resolution.
-    const firing = Iterator.from(alerts).filter((alert) => !isResolvedAt(alert, now - route.groupInterval))
-    const isForAll = outlastsRepeats({
-      path,
-      hasLinks,
-      notifyResolvedWhenMuted: route.notifyResolvedWhenMuted,
-    })
-    // If a reload has put a rota in place of the entry's receiver, `RetiredPaths` needs the entry to close its
-    // incident.
-    const isReplaced = generation.config.rotas.has(route.receiver)
-    const repeatsLate = route.repeatInterval + route.groupInterval >= retention
-    return firing.some(
-      ({ labels }) => isForAll || isReplaced || repeatsLate || acknowledgements.find(labels.fingerprint),
-    )
+    const firing = Iterator.from(alerts).filter((alert) => !isResolvedAt(alert, now - groupInterval))
+    return firing.some(({ labels }) => isNeverRepeated || acknowledgements.find(labels.fingerprint))
   })
 }

@@ -13,7 +13,9 @@ import { snapshotOf } from '../dispatch/group.ts'
 import { matchRoutes, type Route } from '../routing/route.ts'
 import type { FlushContext } from './flush-context.ts'
 
-type Sources = FlushContext & { readonly now: Instant }
+type Sources = FlushContext & { readonly now: Instant; readonly removedRoute: Route }
+type Unsuppressed = ReadonlyMap<Route, ReadonlySet<Alert>>
+type Recheck = Readonly<{ alert: Alert; scope: RecheckScope; routes: readonly Route[] }>
 
 /** See `CurrentState.recheck`. An alert passes if any of its routes lets it pass. */
 export function recheckAlerts(
@@ -21,41 +23,45 @@ export function recheckAlerts(
   scopeOf: (alert: Alert) => RecheckScope,
   context: FlushContext,
 ): readonly RecheckedAlert[] {
-  const { generation, escalator, clock } = context
-  const { pipeline, config } = generation
-  const now = clock.now()
-  const sources = { ...context, now }
-  const rechecks = copies.map(
-    (copy): { alert: Alert; scope: RecheckScope; verdict: RecheckedAlert['verdict']; lacksRoute?: boolean } => ({
-      alert: currentVersion(copy, sources),
-      scope: scopeOf(copy),
-      verdict: 'rerouted',
-    }),
-  )
-  // A reload removes the route of `DiskFull` while its resolution waits in a digest. The resolution is still sent.
-  const removedRoute: Route = { ...config.route, muteTimeIntervals: [], activeTimeIntervals: [] }
-  const routed = rechecks.flatMap((recheck) => {
-    const own = routesOf(recheck.alert, recheck.scope, sources)
-    const routes = own.length === 0 && isResolvedAt(recheck.alert, now) ? [removedRoute] : own
-    if (routes.length > 0) recheck.verdict = 'suppressed'
-    else recheck.lacksRoute = true
-    return routes.map((route) => ({ route, recheck }))
+  const removedRoute = { ...context.generation.config.route, muteTimeIntervals: [], activeTimeIntervals: [] }
+  const sources = { ...context, now: context.clock.now(), removedRoute }
+  const rechecks = copies.map((copy) => {
+    const [alert, scope] = [currentVersion(copy, sources), scopeOf(copy)]
+    return { alert, scope, routes: routesOf(alert, scope, sources) }
   })
-  for (const [route, own] of Map.groupBy(routed, ({ route }) => route)) {
-    const alerts = own.map(({ recheck }) => recheck.alert)
-    const passing = new Set(
-      pipeline.unsuppressed({ ...snapshotOf({ route, key: '', labels: LabelSet.empty, alerts: [] }, now), alerts }),
-    )
-    for (const { recheck } of own) {
-      const { alert, scope } = recheck
-      const isSentAnyway = scope.isInDigest && route.notifyResolvedWhenMuted && isResolvedAt(alert, now)
-      if (!(passing.has(alert) || isSentAnyway) || recheck.verdict === 'passes') continue
-      const isDue =
-        scope.from === undefined || isResolvedAt(alert, now) || escalator.isDue(alert, route, scope.receiver)
-      recheck.verdict = isDue ? 'passes' : 'rerouted'
-    }
-  }
-  return rechecks
+  const unsuppressed = unsuppressedByRoute(rechecks, sources)
+  return rechecks.map((recheck) => {
+    const { alert, routes } = recheck
+    if (routes.length === 0) return { alert, verdict: 'rerouted', lacksRoute: true }
+    const verdicts = routes.map((route) => verdictOn(route, recheck, { ...sources, unsuppressed }))
+    return { alert, verdict: verdicts.find((each) => each === 'passes') ?? verdicts.findLast(Boolean) ?? 'suppressed' }
+  })
+}
+
+/** Asks the stages once for each route. They need only the route's settings, so the group's key stays empty. */
+function unsuppressedByRoute(rechecks: readonly Recheck[], { generation, now }: Sources): Unsuppressed {
+  const pairs = rechecks.flatMap(({ alert, routes }) => routes.map((route) => ({ route, alert })))
+  const byRoute = Array.from(
+    Map.groupBy(pairs, ({ route }) => route),
+    ([route, own]) => {
+      const empty = snapshotOf({ route, key: '', labels: LabelSet.empty, alerts: [] }, now)
+      const alerts = generation.pipeline.unsuppressed({ ...empty, alerts: own.map(({ alert }) => alert) })
+      return [route, new Set(alerts)] as const
+    },
+  )
+  return new Map(byRoute)
+}
+
+/** Returns undefined if the alert is suppressed on this route. */
+function verdictOn(
+  route: Route,
+  { alert, scope }: Recheck,
+  { escalator, unsuppressed, now }: Sources & { readonly unsuppressed: Unsuppressed },
+): 'passes' | 'rerouted' | undefined {
+  const isResolved = isResolvedAt(alert, now)
+  const isSentAnyway = scope.isInDigest && route.notifyResolvedWhenMuted && isResolved
+  if (!unsuppressed.get(route)?.has(alert) && !isSentAnyway) return undefined
+  return scope.from === undefined || isResolved || escalator.isDue(alert, route, scope.receiver) ? 'passes' : 'rerouted'
 }
 
 /** See `CurrentState.groupOf`. */
@@ -71,11 +77,14 @@ export function alertsInGroupOf(notification: Notification, dispatcher: Pick<Dis
 }
 
 function routesOf(
-  { labels }: Alert,
+  alert: Alert,
   { receiver, from = receiver, groupKey }: RecheckScope,
-  { generation: { config, dispatcher }, rotas, now }: Sources,
+  { generation: { config, dispatcher }, rotas, now, removedRoute }: Sources,
 ): readonly Route[] {
+  const { labels } = alert
   const routes = matchRoutes(config.route, labels).filter((route) => rotas.leadsTo(route.receiver, from, now))
+  // A reload removes the route of `DiskFull` while its resolution waits in a digest. The resolution is still sent.
+  if (routes.length === 0 && isResolvedAt(alert, now)) return [removedRoute]
   if (groupKey === undefined || routes.length < 2) return routes
   const own = routes.filter((route) => dispatcher.findGroup(route, labels)?.key === groupKey)
   return own.length > 0 ? own : routes

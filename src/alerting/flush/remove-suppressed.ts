@@ -20,7 +20,7 @@ export interface StageResult {
 /** If all alerts are suppressed, ends the flush, and also the retries of the group's previous flush. */
 export function removeSuppressed(flushed: Notification, flush: Flush, next: Next): Delivered {
   const { generation, deliveries, group } = flush
-  const { notification, isPostponed } = complete(flushed, generation.pipeline.run(flushed), flush)
+  const { notification, isPostponed } = addResolvedAndHints(flushed, generation.pipeline.run(flushed), flush)
   const withheld = withheldResolutions(flushed, notification)
   const isRecorded = withheld.length === 0 || deliveries.withhold(flushed, withheld, group)
   if (notification.alerts.length === 0) {
@@ -37,10 +37,14 @@ export function previewStages(
   { at, onStopped }: { readonly at: Instant } & Pick<StageObservers, 'onStopped'>,
   context: FlushContext,
 ): StageResult {
-  return complete({ ...snapshot, now: at }, context.generation.pipeline.preview(snapshot, at, onStopped), context)
+  return addResolvedAndHints(
+    { ...snapshot, now: at },
+    context.generation.pipeline.preview(snapshot, at, onStopped),
+    context,
+  )
 }
 
-function complete(flushed: Notification, passed: Notification, context: FlushContext): StageResult {
+function addResolvedAndHints(flushed: Notification, passed: Notification, context: FlushContext): StageResult {
   const { alerts, isPostponed } = flushed.notifyResolvedWhenMuted
     ? addResolved(flushed, { passed: passed.alerts, open: context.deliveries.rotaDelivery.openAlerts(flushed) })
     : { alerts: passed.alerts, isPostponed: false }

@@ -50,6 +50,7 @@ function nameOf({ key, receiver, groupBy, groupByAll }: Route): string {
   return `${key} -> ${receiver} by ${groupByAll ? '...' : groupBy.toSorted()}`
 }
 
+/** Returns the route's part of a group key, up to where the group's labels begin. A new route has no group key yet. */
 function routeKeyIn(groupKey: string): string {
   return groupKey.slice(0, groupKey.indexOf('}:{'))
 }

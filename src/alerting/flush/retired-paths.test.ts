@@ -163,7 +163,7 @@ test('a resolution that a former member does not need does not stay in the group
 test('an alert that resolves just before the handover is resolved only for the member who got it', async () => {
   const bench = await paged('A')
   await bench.post('-A B')
-  const forecast = bench.context.retiredPaths.leftToMember(bench.snapshot(), bench.group(), timeOfDay('13:00'))
+  const forecast = bench.context.retiredPaths.asSentToMember(bench.snapshot(), bench.group(), timeOfDay('13:00'))
   expect(namesOf(forecast.alerts)).toBe('B')
   await bench.until('1h10m')
   expect(bench.sent.slice(1)).toEqual(['1h a all alerts resolved: -A', '1h b first notification: B'])

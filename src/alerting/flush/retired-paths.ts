@@ -58,14 +58,14 @@ export class RetiredPaths {
     if (all.length === 0) return next(flushed)
     const retired = all.filter(this.#isRetiredIn(flushed))
     const results = retired.flatMap((incident) => this.#resolve(incident, { all, group }))
-    const hasNewcomers = retired.length > 0 || current().config.rotas.has(flushed.receiver)
-    const rest = hasNewcomers ? this.#withoutOthersResolutions(flushed, { all, group }) : flushed
+    const mayHaveNewReceiver = retired.length > 0 || current().config.rotas.has(flushed.receiver)
+    const rest = mayHaveNewReceiver ? this.#withoutOthersResolutions(flushed, { all, group }) : flushed
     const isDone = Promise.all(results).then((each) => each.every(Boolean))
     return Promise.all([next(rest), isDone]).then((each) => each.every(Boolean))
   }
 
   /** For a forecast: returns a rota's notification as `sendResolutions` would pass it on at the time `at`. */
-  leftToMember(snapshot: Notification, group: GroupHandle, at: Instant): Notification {
+  asSentToMember(snapshot: Notification, group: GroupHandle, at: Instant): Notification {
     if (!snapshot.alerts.some((alert) => isResolvedAt(alert, snapshot.now))) return snapshot
     const flushed = { ...snapshot, now: at }
     return { ...this.#withoutOthersResolutions(flushed, { all: this.#incidentsOf(flushed), group }), now: snapshot.now }
@@ -138,13 +138,13 @@ export class RetiredPaths {
     const routes = new Set([...groups.map(({ route }) => route), ...matching.filter(({ key }) => key === own?.key)])
     // The day shift's route has escalated `DiskFull` at 17:50, and is muted from 18:00. It cannot send the step's
     // resolution at 19:00, so the night shift's route with the same receiver does.
-    const leavesToUs = (route: Route): boolean =>
+    const isMutedDuplicate = (route: Route): boolean =>
       route.id !== snapshot.routeId &&
       route.receiver === snapshot.receiver &&
       mutedByTimes(route, config.timeIntervals, snapshot.now).length > 0
     const inUse = new Set(
       [...routes]
-        .filter((route) => !leavesToUs(route))
+        .filter((route) => !isMutedDuplicate(route))
         .flatMap((route) => this.#destinationsOf(route, snapshot))
         .map(idOf),
     )
@@ -190,6 +190,7 @@ export class RetiredPaths {
     const sent = recipients.map((recipient) => {
       const pending = alerts.filter((alert) => isResolvedAt(alert, now) && isResolutionPending(recipient, alert, now))
       if (pending.length === 0) return true
+      // The group keeps the resolved alerts until the last one resolves, unless the integration never gets them.
       if (hasFiring) return !recipient.sendResolved
       const closing = this.#closingOf({ ...notification, alerts: pending })
       return (

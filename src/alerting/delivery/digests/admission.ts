@@ -41,8 +41,8 @@ export function admissionOf(update: Update, notification: Limited, window: Windo
   // A digest is never held. Nor is the message that closes a group's incident, which a digest cannot do.
   if (alerts.length === 0 || digestOf !== undefined || (hasIncident && isResolution)) return { kind: 'free' }
   const held = { kind: 'held', dueAt: digestTime(notification, window.per) } as const
-  // `DiskFull` is held for a step at 10:15, and resolves at 10:17. The step never got it, and must not be woken. So the
-  // resolution is held even if the window has room, and the digest drops it.
+  // `DiskFull` escalates to the team lead at 10:15, but the rate limit delays that page. It resolves at 10:17. The lead
+  // never got it, so the resolution is not sent either: it goes into the digest, which drops it.
   if (path.step && isResolution && !window.statuses().some(firingMessage)) return held
   if (window.isCounted) return { kind: 'free' }
   return window.isFull && !isUrgent(update, notification, held.dueAt, window) ? held : { kind: 'counted' }

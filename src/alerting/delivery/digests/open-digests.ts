@@ -42,10 +42,7 @@ interface OpenDigest extends OutboxEntry {
 export class OpenDigests {
   readonly #options: OpenDigestsOptions
   readonly #open: RecordCollection<OpenDigest>
-  /**
-   * For each digest, the earliest time of the next attempt to send its resolutions. Each value also serves as the
-   * `GroupHandle` of that delivery.
-   */
+  /** For each digest, when its resolutions may be tried again. The object also identifies the delivery to `loops`. */
   readonly #closing = new Map<string, { retryAt: number }>()
   #timer: Timer | undefined
   #isRunning = false

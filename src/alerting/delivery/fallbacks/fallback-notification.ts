@@ -1,13 +1,10 @@
-// Marks the alerts of a notification that goes to a fallback. The function is pure.
+// Tells the reader of a fallback's message for whom it was meant. The function is pure.
 
 import { fallbackFor } from '../../../model/delivery-path.ts'
 import { withMarks } from '../../../model/marks.ts'
 import type { Notification } from '../../../model/notification.ts'
 
-/**
- * Marks each alert of a redirected notification with the receiver for which the alert was meant. An alert that has this
- * mark keeps it.
- */
+/** Sets `marks.fallbackFor` of each alert to the receiver that has failed, unless it is set already. */
 export function withFallbackMarks(notification: Notification): Notification {
   const marks = { fallbackFor: fallbackFor(notification.path) }
   if (marks.fallbackFor === undefined) return notification

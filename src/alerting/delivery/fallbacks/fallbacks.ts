@@ -398,8 +398,7 @@ export class Fallbacks implements DeliveryLayer {
   }
 
   /**
-   * Sends the receiver's fallback, and the fallbacks of that, their pending resolutions. Resolves with true if nothing
-   * is left to deliver.
+   * Sends each fallback in the chain the resolutions of the alerts that it has as firing. True if none is left to send.
    */
   async #sendResolved(flushed: Notification, group: GroupHandle): Promise<boolean> {
     const { currentState, clock } = this.#options

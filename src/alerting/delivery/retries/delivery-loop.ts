@@ -313,8 +313,8 @@ export class DeliveryLoop {
   }
 
   /**
-   * Enters the state `comparing`. Returns what the integration has to be notified of. Returns undefined if there is
-   * nothing to do, and settles the notification in that case.
+   * Enters the state `comparing`. Returns what the integration has to be notified of. If that is nothing, resolves the
+   * promise of `notify`, and returns undefined.
    */
   #compare(pending: PendingNotification): PendingUpdate | undefined {
     this.#enter({ name: 'comparing' })
@@ -542,7 +542,8 @@ export class DeliveryLoop {
   #giveUp(pending: PendingNotification, refused?: EventOf<'notification failed'>['refused']): void {
     this.#settle(pending, false)
     const { integration, findSender } = this.#dependencies
-    // Nothing is reported for an integration that a reload has removed. For a `Remainder`, its caller reports.
+    // Nothing is reported if a reload has removed the integration, or for a deferred mail (`progress`): its caller
+    // does.
     if (pending.lastFailure === undefined || findSender() === undefined || pending.outgoing.progress) return
     const { reason, error, payload } = pending.lastFailure
     const { attempts } = pending

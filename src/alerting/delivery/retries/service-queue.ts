@@ -89,8 +89,8 @@ export class ServiceQueue {
   }
 
   /**
-   * Call this when an attempt hangs. After a pause, attempts would go one at a time and might each hang for 10 s, so
-   * the full limit applies again.
+   * Call this when an attempt hangs. After a 429, only one attempt runs at a time. If each of them hung for 10 s, 100
+   * groups would take 17 minutes, so the full number of parallel attempts is allowed again.
    */
   reportSlow(): void {
     this.isUnresponsive = true

@@ -64,7 +64,7 @@ export class RotaDelivery implements DeliveryLayer {
     return this.#options.fallbacks.chainOf(this.toOnCall(notification))
   }
 
-  /** Returns the integrations of `destinationsOf`, without those of retired fallbacks. */
+  /** Returns the integrations of `destinationsOf`, except for fallbacks that a reload or a handover has replaced. */
   recipientsOf(notification: Notification, group?: GroupHandle): readonly Recipient[] {
     return this.destinationsOf(notification, group).flatMap(({ targets, isRetired }) => (isRetired ? [] : targets))
   }

@@ -21,6 +21,9 @@ export interface Suppression {
   readonly by: readonly string[]
 }
 
+/** The stages that can be asked about a later time. The others read alerts, which would all look expired then. */
+const knownInAdvance: ReadonlySet<StopReason> = new Set(['inactive', 'muted', 'silenced'])
+
 /** The pipeline of one configuration. A reload creates a new pipeline. */
 export class Pipeline {
   readonly #stages: readonly Stage[]
@@ -70,7 +73,7 @@ export class Pipeline {
 
   #stagesAsOf(now: Instant): readonly Stage[] {
     return this.#stages.map((stage) =>
-      stage.reason === 'inhibited' ? { ...stage, decide: (later) => stage.decide({ ...later, now }) } : stage,
+      knownInAdvance.has(stage.reason) ? stage : { ...stage, decide: (later) => stage.decide({ ...later, now }) },
     )
   }
 }

@@ -58,7 +58,7 @@ export class Timeline {
     return this.#with(...steps)
   }
 
-  /** When the timeline ends. */
+  /** Until when the timeline runs after its last step. Steps after this time are still played. */
   until(end: Span): Timeline {
     return new Timeline({ ...this.#parts, end: secondsOf(end) })
   }

@@ -127,7 +127,7 @@ export interface HistoryQuery {
   /** Matchers for the labels of an alert: at least one alert of the entry matches all of them. */
   readonly matchers?: readonly MatcherInput[]
   readonly fingerprint?: Fingerprint
-  /** Words to search for. Each has to be the start of a word in the entry or in the labels of its alerts. */
+  /** Words to search for. Each has to start a word of the entry, or to be in the labels of its alerts. */
   readonly text?: string
   readonly kinds?: readonly HistoryKind[]
   readonly groupKey?: string

@@ -72,7 +72,10 @@ const misdirected = refusal(
 const searchParameters = {
   filter: w.repeated(w.text, 'A matcher such as `team=~"web|shop"`. One alert of the entry must match all of them.'),
   fingerprint: w.optional(w.text, 'The fingerprint of an alert.'),
-  text: w.optional(w.text, 'Words that start words of the entry or of the labels of its alerts.'),
+  text: w.optional(
+    w.text,
+    'Words that start words of the entry, or that are in the labels of its alerts. Inside a word, at least three characters are found, if one of the newest 20,000 alerts has that word.',
+  ),
   kind: w.repeated(v.picklist(historyKinds, `kind must be one of: ${historyKinds.join(', ')}`), 'A kind of entry.'),
   group_key: w.optional(w.text, 'The key of a group.'),
   receiver: w.optional(w.text, 'The name of a receiver.'),

@@ -7,7 +7,7 @@ import { LabelSet } from '../../model/labels/label-set.ts'
 import { Matcher, matchAll } from '../../model/matchers/matcher.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
-import { labelQuery, wordQuery } from './full-text.ts'
+import { findLongerWords, labelQuery, wordQuery } from './full-text.ts'
 import {
   coverageKinds,
   type HistoryKind,
@@ -70,6 +70,11 @@ interface Condition {
   readonly values: readonly (string | number)[]
 }
 
+interface PreparedQuery extends HistoryQuery {
+  /** The full-text query for `text`. */
+  readonly words: string | undefined
+}
+
 class SlowMatchersError extends Error {}
 
 /** An explanation makes a dozen searches, and compiling their statements would take longer than running them. */
@@ -104,8 +109,10 @@ function search(database: Database.Database, query: HistoryQuery, clock: Pick<Cl
   const matchers = (query.matchers ?? []).map(({ type, name, value }) => new Matcher(type, name, value))
   // Defining a function makes SQLite compile all statements again.
   if (matchers.length > 0) registerMatchers(database, matchers, clock)
-  const source = sourceOf(database, query, matchers)
-  const conditions = [...fieldConditions(query), ...(source.isComplete ? [] : alertConditions(query, matchers))]
+  const words = wordQuery(query.text, (word) => findLongerWords(database, word))
+  const source = sourceOf(database, { ...query, words }, matchers)
+  const ofAlerts = source.isComplete ? [] : alertConditions({ ...query, words }, matchers)
+  const conditions = [...fieldConditions(query), ...ofAlerts]
   return scan(database, query, { source, conditions, clock })
 }
 
@@ -147,11 +154,10 @@ function* fieldConditions({
 }
 
 /** The conditions for the alerts of an entry. A single alert has to meet all of them. */
-function* alertConditions({ fingerprint, text }: HistoryQuery, matchers: readonly Matcher[]): Generator<Condition> {
+function* alertConditions({ fingerprint, words }: PreparedQuery, matchers: readonly Matcher[]): Generator<Condition> {
   const ofAlert: Condition[] = []
   if (fingerprint !== undefined) ofAlert.push({ sql: 'a.fingerprint = ?', values: [fingerprint] })
   if (matchers.length > 0) ofAlert.push({ sql: 'matches(a.id, a.labels)', values: [] })
-  const words = wordQuery(text)
   if (words !== undefined) {
     const inEntry: Condition = {
       sql: 'EXISTS (SELECT 1 FROM entry_text WHERE entry_text MATCH ? AND rowid = e.id)',
@@ -212,7 +218,7 @@ interface Source {
 /** Returns the smallest source that an index can read in the order of time. */
 function sourceOf(
   database: Database.Database,
-  { fingerprint, groupKey, text, kinds }: HistoryQuery,
+  { fingerprint, groupKey, words, kinds }: PreparedQuery,
   matchers: readonly Matcher[],
 ): Source {
   if (fingerprint !== undefined) return sourceOfAlert(fingerprint)
@@ -223,8 +229,7 @@ function sourceOf(
   if (kinds?.every((kind) => coverageKinds.includes(kind))) return coverageEntries
   const phrases = labelQuery(matchers)
   if (phrases !== undefined) return sourceWithLabels(database, phrases) ?? allEntries
-  const words = matchers.length === 0 ? wordQuery(text) : undefined
-  return words === undefined ? allEntries : sourceWithWords(database, words)
+  return words === undefined || matchers.length > 0 ? allEntries : sourceWithWords(database, words)
 }
 
 const allEntries: Source = {

@@ -61,7 +61,8 @@ export class PageFiles {
 
   /**
    * Returns index.html. Its Content-Security-Policy allows scripts and styles only from this server. The nonce permits
-   * the style elements that scripts insert. Style attributes that scripts set need no permission.
+   * its own inline script, and the style elements that scripts insert. Style attributes that scripts set need no
+   * permission.
    */
   index(): FileResponse {
     const nonce = randomBytes(16).toString('base64')
@@ -72,7 +73,7 @@ export class PageFiles {
         'cache-control': 'no-cache',
         'content-security-policy': [
           "default-src 'none'",
-          "script-src 'self'",
+          `script-src 'self' 'nonce-${nonce}'`,
           `style-src 'self' 'nonce-${nonce}'`,
           "img-src 'self' data:",
           "connect-src 'self'",
@@ -83,7 +84,7 @@ export class PageFiles {
         ].join('; '),
         'cross-origin-opener-policy': 'same-origin',
       },
-      body: Buffer.from(this.#read().index.replace(noncePlaceholder, nonce)),
+      body: Buffer.from(this.#read().index.replaceAll(noncePlaceholder, nonce)),
     }
   }
 

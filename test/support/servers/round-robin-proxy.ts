@@ -10,13 +10,17 @@ export interface RoundRobinProxy extends Disposable {
   targets: readonly string[]
 }
 
-/** Listens on a free port of loopback. */
-export async function roundRobinProxy(targets: readonly string[]): Promise<RoundRobinProxy> {
+/**
+ * Listens on a free port of loopback.
+ * @param prefix is removed from each path. Other paths get 404
+ */
+export async function roundRobinProxy(targets: readonly string[], prefix = ''): Promise<RoundRobinProxy> {
   let count = 0
   const server = createServer((incoming, outgoing) => {
     const { method, headers, url = '/' } = incoming
+    if (!url.startsWith(prefix)) return void outgoing.writeHead(404).end()
     const target = proxy.targets[count++ % proxy.targets.length]
-    const forwarded = request(target + url, { method, headers, agent: false }, (response) => {
+    const forwarded = request(target + url.slice(prefix.length), { method, headers, agent: false }, (response) => {
       outgoing.writeHead(response.statusCode ?? 502, response.headers)
       response.on('error', () => outgoing.destroy()).pipe(outgoing)
     })

@@ -1,5 +1,6 @@
 // Guesses what was meant by a matcher that matches no known alert. The functions are pure.
 
+import { quoteMeta } from '../../formats/go/text/quote-meta.ts'
 import { nearestName } from '../nearest-name.ts'
 import { Matcher } from './matcher.ts'
 import { matcherForValues, quoteRegexp, tryMatcher } from './matcher-sets.ts'
@@ -37,13 +38,19 @@ export function correctMatcher(matcher: Matcher, known: KnownLabels): Matcher | 
  */
 export function wildcardFor({ type, name, value }: Matcher, known: () => readonly string[]): Matcher | undefined {
   const source = withWildcards(value)
-  const wildcard = source === value ? undefined : tryMatcher('=~', name, source)
+  if (source === value) return undefined
+  const wildcard = type.endsWith('~') ? tryMatcher('=~', name, source) : wildcardMatcher(name, value)
   if (wildcard === undefined) return undefined
   const typed = type.endsWith('~') ? tryMatcher('=~', name, value) : undefined
   const isMeant = typed
     ? known().some((each) => wildcard.matches(each) && !typed.matches(each))
     : !known().includes(value)
-  return isMeant ? new Matcher(type.startsWith('!') ? '!~' : '=~', name, source) : undefined
+  return isMeant ? new Matcher(type.startsWith('!') ? '!~' : '=~', name, wildcard.value) : undefined
+}
+
+/** Returns the matcher for a text in which only `*` is special. */
+export function wildcardMatcher(name: string, text: string): Matcher {
+  return new Matcher('=~', name, text.split('*').map(quoteMeta).join('.*'))
 }
 
 /** A star after a dot, a class, a group or an escape is that of a regular expression. */

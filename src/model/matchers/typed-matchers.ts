@@ -32,7 +32,7 @@ const endOfValue = new RegExp(
  */
 export function readTypedMatchers(typed: string): readonly Matcher[] {
   if (typed.length > maxLength) throw new MatcherSyntaxError(`the text has more than ${maxLength} characters`)
-  const text = typed.trim().replaceAll('\r\n', '\n')
+  const text = withoutBackticks(typed.trim()).replaceAll('\r\n', '\n')
   const labels = fromJson(text) ?? fromLines(text) ?? fromGoMap(text)
   if (labels !== undefined) return labels.map(([label, value]) => new Matcher('=', label, value))
   // Prometheus prints the value of a series after it, and Grafana `labels=` before its labels.
@@ -51,6 +51,12 @@ export function matcherText(matcher: Matcher): string {
   const [first, ...others] = matcher.onlyValues ?? []
   if (first === undefined || others.length === 0) return String(matcher)
   return [new Matcher('=', matcher.name, first), ...others.map((value) => JSON.stringify(value))].join(' or ')
+}
+
+/** Removes the backticks in which a chat shows code. Those around a value, after its operator, stay. */
+export function withoutBackticks(text: string): string {
+  if (!/^`|^[^\n]*`$/.test(text)) return text
+  return text.replace(/([=~]\s*(?:`[^`]*`|"(?:[^"\\]|\\.)*"))|```\w*\n|`+/g, (_, value = ' ') => value).trim()
 }
 
 type Pair = readonly [name: string, value: string]

@@ -52,3 +52,16 @@ test.each([
   const typed = parseTyped(text, new LabelVocabulary(() => [{ instance: 'db-1' }]))
   expect(typed.reduce(addValue, []).map((chip) => chip.text)).toEqual(expected)
 })
+
+test.each([
+  ['pg-orders-*', 'instance=~"pg-orders-.*"'],
+  ['*.fra:9187', 'instance=~".*\\\\.fra:9187"'],
+  ['Disk*', 'alertname=~"Disk.*"'],
+  ['`team="db"`', 'team="db"'],
+  ['`team=db` `job=node`', 'team="db",job="node"'],
+  ['```\n{team="db"}\n```', 'team="db"'],
+  ['`note="a `b`"`', 'note="a `b`"'],
+])('a wildcard or code from a chat: %s', (text, expected) => {
+  const vocabulary = new LabelVocabulary(() => [{ alertname: 'DiskFull', instance: 'pg-orders-1.fra:9187' }])
+  expect(matchersOf(parseTyped(text, vocabulary)).join()).toBe(expected)
+})

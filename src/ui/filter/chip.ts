@@ -2,10 +2,12 @@
 
 import { t } from '@lingui/core/macro'
 import { errorMessage } from '../../model/error-message.ts'
+import { byImportance } from '../../model/labels/distinguishing-labels.ts'
+import { wildcardMatcher } from '../../model/matchers/correct-matcher.ts'
 import { formatMatchers, Matcher } from '../../model/matchers/matcher.ts'
 import { MatcherSyntaxError, parseMatcher, parseMatchers } from '../../model/matchers/matcher-parser.ts'
 import { matcherForValues } from '../../model/matchers/matcher-sets.ts'
-import { readTypedMatchers } from '../../model/matchers/typed-matchers.ts'
+import { readTypedMatchers, withoutBackticks } from '../../model/matchers/typed-matchers.ts'
 import type { LabelVocabulary } from './vocabulary.ts'
 
 export type Chip =
@@ -42,9 +44,20 @@ export function parseChips(text: string): readonly Chip[] {
  * @param vocabulary says what a word alone is: the value of a known label, or else the name of an alert
  */
 export function parseTyped(typed: string, vocabulary: LabelVocabulary): readonly Chip[] {
-  const text = typed.trim()
+  const text = withoutBackticks(typed.trim())
   const names = /[=~{]/.test(text) ? [] : vocabulary.names().map((name) => name.text)
   if (names.includes(text)) return [{ text, error: t`Add a value, as in ${text}=…`, position: undefined }]
+  // `pg-orders-*` is for the first label that has such a value.
+  const patterns = /^[^\s=~{]*\*[^\s=~{]*$/.test(text) ? byImportance(['alertname', ...names]) : []
+  const [wildcard] = patterns
+    .map((name) => wildcardMatcher(name, text))
+    .filter((matcher) =>
+      vocabulary
+        .counts(matcher.name)
+        .keys()
+        .some((value) => matcher.matches(value)),
+    )
+  if (wildcard !== undefined) return [chipOf(wildcard)]
   // The title of a notification has only values, as in `[FIRING:3] DiskFull (eu critical)`.
   const words = /^\[(?:FIRING|RESOLVED)[^\]]*\](.*)$/.exec(text)?.[1]?.split(/[\s()]+/) ?? [text]
   const known = words.flatMap((word) => {

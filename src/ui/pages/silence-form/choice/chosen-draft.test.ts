@@ -27,7 +27,7 @@ const data = { alerts, groups } as unknown as WireGroups // the function reads n
 
 test.each([
   ['listed=all&filter={team="web"}', 'team="web"'],
-  ['listed=all&filter={team="db"}', 'team="db",pod!="p2"'],
+  ['listed=all&filter={team="db"}', 'team="db"'],
   ['listed=all&filter={team="db"}&active=false&silenced=true', 'alertname="A",pod="p2",team="db"'],
   ['listed=all&receiver=web', 'alertname=~"B|C",pod=~"p3|p4",team="web"'],
   ['listed=db&silenced=true', 'team="db",alertname="A"'],

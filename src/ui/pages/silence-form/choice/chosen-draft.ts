@@ -8,11 +8,12 @@ import { matcherForValues } from '../../../../model/matchers/matcher-sets.ts'
 import { addChip, chipOf, matchersOf, parseFilters } from '../../../filter/chip.ts'
 import { labelOf, matchesAll } from '../../../filter/labels.ts'
 import { matchersForLabels } from '../../../filter/matchers-for-labels.ts'
+import { matchesAbsent } from '../../../silences/wire-silence.ts'
 import type { SearchParams } from '../../../url-search.ts'
 import { readAlertsView } from '../../alerts/alerts-view.ts'
 import { listedAlerts } from '../../alerts/view-model/listed-alerts.ts'
 import type { SilenceDraft } from '../draft.ts'
-import { exactMatchers, withExceptions } from './exact-matchers.ts'
+import { exactMatchers } from './exact-matchers.ts'
 
 /** Whether a URL names alerts, and not only matchers. */
 export function hasChoice(params: SearchParams): boolean {
@@ -27,7 +28,7 @@ export function chosenDraft(
   params: SearchParams,
   data: WireGroups,
 ): Pick<SilenceDraft, 'chips' | 'variants' | 'chosen'> {
-  const { alerts, filter, isGroup } = readChoice(params, data)
+  const { alerts, filter } = readChoice(params, data)
   const chosen = alerts.map(({ fingerprint }) => fingerprint)
   // The labels of a single alert still say what was meant. The filter of a list may match far more.
   if (alerts.length === 0)
@@ -40,11 +41,13 @@ export function chosenDraft(
   const sets = alerts.map(({ labels }) => labels)
   const unchosen = [...new Set(data.alerts).difference(new Set(alerts))]
   const others = unchosen.map(({ labels }) => labels)
-  // A list hides suppressed alerts. If it lacks an active one that the filter matches, the filter is not what the user
-  // means.
-  const isMeant = !unchosen.some(({ labels, status }) => status.state === 'active' && matchesAll(filter, labels))
-  const one = isMeant ? (isGroup ? filter : withExceptions(filter, sets, others)) : undefined
-  const silences = one === undefined ? exactMatchers(sets, others) : [one]
+  // The list hides suppressed alerts, which must not page once their suppression ends, so the filter covers them too.
+  // But if the list lacks an active alert that the filter matches, the filter is not what the user means.
+  const unmuted = new Set(data.groups.flatMap((group) => (group.mutedBy.length === 0 ? group.alerts : [])))
+  const isLacking = ({ fingerprint, labels, status }: WireAlert): boolean =>
+    status.state === 'active' && unmuted.has(fingerprint) && matchesAll(filter, labels)
+  const isMeant = !filter.every(matchesAbsent) && !unchosen.some(isLacking)
+  const silences = isMeant ? [filter] : exactMatchers(sets, others)
   const isCommon = (matcher: Matcher): boolean => silences.every((all) => all.some((each) => each.equals(matcher)))
   return {
     chips: silences[0]?.filter(isCommon).map(chipOf) ?? [],
@@ -57,11 +60,6 @@ interface Choice {
   readonly alerts: readonly WireAlert[]
   /** Matches the alerts, and the later ones that the user means as well. Empty if no matchers can say that. */
   readonly filter: readonly Matcher[]
-  /**
-   * A group stands for a problem, so its silence needs no exceptions for those of its alerts that are suppressed
-   * already.
-   */
-  readonly isGroup?: boolean
 }
 
 function readChoice(params: SearchParams, data: WireGroups): Choice {
@@ -78,7 +76,7 @@ function readChoice(params: SearchParams, data: WireGroups): Choice {
   if (title === undefined) return { alerts, filter: matchersOf(view.chips) }
   const names = matcherForValues('=', 'alertname', new Set(alerts.map(({ labels }) => labelOf(labels, 'alertname'))))
   const own = [...matchersForLabels(title), names].map(chipOf)
-  return { alerts, filter: matchersOf([...own, ...view.chips].reduce(addChip, [])), isGroup: true }
+  return { alerts, filter: matchersOf([...own, ...view.chips].reduce(addChip, [])) }
 }
 
 function fingerprintsIn(params: SearchParams): readonly string[] {

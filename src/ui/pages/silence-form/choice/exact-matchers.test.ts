@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { bulkIf } from '../../../../../test/support/bulk.ts'
 import { clusterAlerts } from '../../../../../test/support/kubernetes/cluster-alerts.ts'
 import { type Random, randomNumbers } from '../../../../../test/support/random.ts'
-import { Matcher } from '../../../../model/matchers/matcher.ts'
+import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import { type Labels, labelOf, matchesAll } from '../../../filter/labels.ts'
-import { exactMatchers, withExceptions } from './exact-matchers.ts'
+import { exactMatchers } from './exact-matchers.ts'
 
 const covered = (silences: readonly (readonly Matcher[])[], alerts: readonly Labels[]) =>
   alerts.filter((labels) => silences.some((matchers) => matchesAll(matchers, labels)))
@@ -54,14 +54,14 @@ for (const seeds of [60, 600])
         expect(covered(silences, alerts), `seed ${seed}`).toEqual(chosen)
         expect(covered(silences, [{}]), `seed ${seed}`).toEqual([])
         if (chosen.length <= 7) expect(silences.length, `seed ${seed}`).toBe(fewest(chosen, others))
-        const one = withExceptions([new Matcher('!=', 'other', 'x')], chosen, others)
-        if (one !== undefined) expect(covered([one], alerts), `seed ${seed}`).toEqual(chosen)
       }
     },
   )
 
 test.each<[string, Labels[], Labels[], string[]]>([
   ['one alert has all its labels', [{ a: '1', b: '2' }], [{ c: '3' }], ['a="1",b="2"']],
+  ['a uid is left out', [{ pod: 'a', uid: '1' }], [{ pod: 'b', uid: '2' }], ['pod="a"']],
+  ['a uid that keeps an alert out stays', [{ pod: 'a', uid: '1' }], [{ pod: 'a', uid: '2' }], ['pod="a",uid="1"']],
   ['values are listed', [{ a: 'x.y' }, { a: 'b' }], [], ['a=~"b|x\\\\.y"']],
   ['an alert with a further label is kept out', [{ a: '1' }], [{ a: '1', b: '2' }], ['a="1",b=""']],
 ])('%s', (_, chosen, others, expected) => {
@@ -72,13 +72,4 @@ test('thousands of alerts need no list of thousands of values', () => {
   const ofTeam = (team: string) =>
     Array.from({ length: 5000 }, (_, index) => ({ alertname: 'Down', team, pod: `p${index}` }))
   expect(exactMatchers(ofTeam('db'), ofTeam('shop')).map(String)).toEqual(['alertname="Down",team="db"'])
-})
-
-test('a filter keeps matching future alerts', () => {
-  const matchers = withExceptions(
-    [new Matcher('=', 'team', 'db')],
-    [{ team: 'db', pod: 'a' }],
-    [{ team: 'db', pod: 'b' }],
-  )
-  expect(String(matchers)).toBe('team="db",pod!="b"')
 })

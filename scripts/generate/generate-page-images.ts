@@ -44,7 +44,7 @@ const alertsNamed = (name: string) => alerts.filter(({ labels }) => labels.alert
 
 const desktop = { viewport: { width: 1280, height: 800 } }
 /** Low, so that the first screen of the README has room for text. */
-const readme = { viewport: { width: 1280, height: 624 } }
+const readme = { viewport: { width: 1280, height: 600 } }
 const letter = { viewport: { width: 680, height: 400 } }
 const phone = { viewport: { width: 360, height: 740 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true }
 

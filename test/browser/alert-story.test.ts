@@ -43,7 +43,7 @@ test('from the question what would happen, to the history of the resolved alert'
 
   await fixture.fire({ labels, annotations: { summary: '95 % full' } })
   await page.goto(`${router.url}/#/alerts?silenced=true`)
-  await page.getByRole('button', { name: '95 % full' }).click()
+  await page.getByText('95 % full').click()
   const explanation = page.getByRole('region', { name: 'Notifications' })
   await explanation.getByRole('row', { name: /^db silenced · by ann: new disks/ }).waitFor()
   await explanation.getByText('Times, events and routes').click()

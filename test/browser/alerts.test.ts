@@ -87,10 +87,11 @@ describe('the list', () => {
     await using opened = await fixture.open('/alerts')
     const { page } = opened
     await linesOf(page).first().waitFor()
-    expect(await groupTitles(page)).toEqual(['DiskFull eu', 'ClusterDown', 'Lag'])
+    expect(await groupTitles(page)).toEqual(['DiskFull', 'ClusterDown', 'Lag'])
     expect(await page.getByText('2 critical').count()).toBe(1)
     await page
-      .getByText(/db \(webhook\) is failing: .*ECONNREFUSED/)
+      .getByTitle(/^webhook: .*ECONNREFUSED/)
+      .getByText('db is failing')
       .first()
       .waitFor()
     await expect.poll(() => page.title()).toBe('(4) Alerts · Tocsin')
@@ -102,15 +103,14 @@ describe('the list', () => {
     await using opened = await fixture.open('/alerts')
     const { page } = opened
     for (const [state, count] of [
-      ['active', 4],
       ['silenced', 1],
       ['inhibited', 1],
       ['muted', 1],
     ]) {
       await page.getByText(`${state} ${count}`, { exact: true }).waitFor()
     }
-    await page.getByRole('checkbox', { name: 'active' }).uncheck()
     await page.getByRole('checkbox', { name: 'silenced' }).check()
+    await page.getByRole('checkbox', { name: 'active 4' }).uncheck()
     expect(hash(page)).toBe('#/alerts?active=false&silenced=true')
     await linesOf(page).first().click()
     await page.getByRole('link', { name: 'Its silence' }).click()
@@ -135,11 +135,11 @@ describe('the list', () => {
     expect(hash(page)).toMatch(/open=[0-9a-f]{16}$/)
     await page.reload()
     await page.getByRole('button', { name: 'Copy as JSON' }).waitFor()
-    await page.getByRole('button', { name: 'instance db-9' }).click()
+    await page.getByRole('button', { name: 'instance=db-9' }).click()
     await expect.poll(() => linesOf(page).count()).toBe(2)
     expect(hash(page)).toBe('#/alerts?filter={instance="db-9"}')
     await linesOf(page).first().click()
-    await page.getByRole('button', { name: 'severity critical' }).click({ modifiers: ['Shift'] })
+    await page.getByRole('button', { name: 'severity=critical' }).click({ modifiers: ['Shift'] })
     await expect.poll(() => hash(page)).toBe('#/alerts?filter={instance="db-9",severity!="critical"}')
     await page.goBack()
     await expect.poll(() => linesOf(page).count()).toBe(2)
@@ -219,15 +219,15 @@ describe('the filter bar', () => {
 })
 
 test.each([
-  ['/alerts?receiver=db', ['DiskFull cluster eu', 'Lag cluster eu']],
+  ['/alerts?receiver=db', ['DiskFull cluster=eu', 'Lag cluster=eu']],
   ['/alerts?receiver=d.%7Cx&silenced=false', ['DiskFull', 'Lag']],
   ['/alerts?silenced=true&inhibited=true&muted=true&active=false', ['NodeDown', 'Backup', 'Slow']],
   ['/alerts?filter=%7Balertname%3D~%22L.%2Bg%7CSlow%22%7D&muted=true', ['Lag', 'Slow']],
   ['/alerts?filter={alertname=~"L.+g|Slow"}&muted=true', ['Lag', 'Slow']],
   ['/?filter={alertname="Lag"}', ['Lag']],
-  ['/alerts?group=team&customGrouping=true', ['team db', 'team none']],
+  ['/alerts?group=team&customGrouping=true', ['team=db', 'team=none']],
   ['/alerts?group=&customGrouping=true', ['All alerts']],
-  ['/alerts?byRoute=true', ['DiskFull cluster eu', 'ClusterDown cluster ap', 'Lag cluster eu']],
+  ['/alerts?byRoute=true', ['DiskFull cluster=eu', 'ClusterDown cluster=ap', 'Lag cluster=eu']],
   ['/alerts?order=oldest', ['Lag', 'DiskFull', 'ClusterDown']],
   ['/alerts?order=name', ['ClusterDown', 'DiskFull', 'Lag']],
 ])('the URL %s', async (address, expected) => {
@@ -442,7 +442,7 @@ test('browsers revalidate the page, and cache its assets', async () => {
   const index = await fetch(`${fixture.router.url}/`)
   expect(index.headers.get('cache-control')).toBe('no-cache')
   expect(index.headers.get('content-security-policy')).toMatch(
-    /default-src 'none'; script-src 'self'; style-src 'self' 'nonce-/,
+    /default-src 'none'; script-src 'self' 'nonce-[^']+'; style-src 'self' 'nonce-/,
   )
   const [script = ''] = /assets\/index-[\w-]+\.js/.exec(await index.text()) ?? []
   const asset = await fetch(`${fixture.router.url}/${script}`)

@@ -47,16 +47,19 @@ afterAll(async () => {
 })
 
 const lineOf = (page: Page, name: RegExp) => page.getByRole('button', { name, expanded: false }).locator('..')
-const leftEdges = (page: Page, selector: string) =>
-  page.locator(selector).evaluateAll((all) => [...new Set(all.map((each) => each.getBoundingClientRect().left))])
+const edges = (page: Page, selector: string, side: 'left' | 'right') =>
+  page
+    .locator(selector)
+    .evaluateAll((all, side) => [...new Set(all.map((each) => each.getBoundingClientRect()[side]))], side)
 
 test('the columns line up, and one group leaves room for the others', async () => {
-  await using opened = await fixture.open('/alerts', wide)
+  // A name that is longer than its column moves the text of its own line.
+  await using opened = await fixture.open('/alerts?filter={alertname!~"Long.*|LLL.*"}', wide)
   const { page } = opened
   await page.getByRole('button', { name: 'Show 19 more' }).waitFor()
-  for (const column of ['name', 'place', 'text', 'age'])
-    expect(await leftEdges(page, `[data-column=${column}]`)).toHaveLength(1)
-  expect(await leftEdges(page, '[data-index] a[href*="silences/new"]')).toHaveLength(1)
+  expect(await edges(page, 'h2, [class*=opener]', 'left')).toHaveLength(1)
+  expect(await edges(page, '[data-column=text]', 'left')).toHaveLength(1)
+  expect(await edges(page, '[data-index] a[href*="silences/new"]', 'right')).toHaveLength(1)
   for (const name of ['InstanceDown', 'LowDiskSpace', 'ContainerKilled', 'LoginFails', 'ReplicaLags'])
     expect((await page.getByText(name).first().boundingBox())?.y).toBeLessThan(860)
   await page.getByRole('search').waitFor()
@@ -66,40 +69,45 @@ test('the columns line up, and one group leaves room for the others', async () =
 test('a line has the labels that tell it apart, and not those that all alerts share', async () => {
   await using opened = await fixture.open('/alerts', wide)
   const { page } = opened
-  expect(await lineOf(page, /LowDiskSpace/).innerText()).toMatch(/ctl-01\s+\/srv.*ams1/s)
+  expect(await lineOf(page, /LowDiskSpace/).innerText()).toMatch(/ctl-01\s*\/srv.*ams1/s)
   expect(await lineOf(page, /ContainerKilled/).innerText()).toMatch(/mariadb.*image/s)
   await lineOf(page, /gate-a/).waitFor()
   expect(await lineOf(page, /ContainerKilled/).innerText()).not.toContain('monitor')
 })
 
-test.for([wide, phone])('Silence is in each line, and Acknowledge where the route escalates: %#', async (options) => {
-  await using opened = await fixture.open('/alerts', options)
-  const { page } = opened
-  const inSight = (name: RegExp) =>
-    lineOf(page, name)
-      .locator('a, button:not([aria-expanded])')
-      .evaluateAll((all) =>
-        all.flatMap((each) => (each.checkVisibility({ opacityProperty: true }) ? each.textContent : [])),
-      )
-  await expect.poll(() => inSight(/LowDiskSpace/)).toEqual(['Silence'])
-  await expect.poll(() => inSight(/ReplicaLags/)).toEqual(['Acknowledge', 'Silence'])
-  await page.evaluate(() => window.scrollTo(0, 100_000))
-  await page.getByText('LLLL').first().waitFor()
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(options.viewport.width)
-})
+test.for([wide, phone])(
+  'a single alert has Silence in its header, and Acknowledge where the route escalates: %#',
+  async (options) => {
+    await using opened = await fixture.open('/alerts', options)
+    const { page } = opened
+    const inSight = (name: RegExp) =>
+      page
+        .locator('[data-index]', { has: page.getByRole('heading', { name }) })
+        .locator('a, button:not(h2 *)')
+        .evaluateAll((all) =>
+          all.flatMap((each) => (each.checkVisibility({ opacityProperty: true }) ? each.textContent : [])),
+        )
+    await expect.poll(() => inSight(/LowDiskSpace/)).toEqual(['Silence'])
+    await expect.poll(() => inSight(/ReplicaLags/)).toEqual(['Acknowledge', 'Silence'])
+    await page.evaluate(() => window.scrollTo(0, 100_000))
+    await page.getByText('LLLL').first().waitFor()
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(options.viewport.width)
+  },
+)
 
 test.for(['instance="cmp-2*"', 'instance=~"cmp-2*"'])('%s is offered as a wildcard', async (matcher) => {
   for (const address of ['/alerts', '/silences/new']) {
     await using opened = await fixture.open(`${address}?filter={${matcher}}`, wide)
     await opened.page.getByRole('button', { name: 'Did you mean instance=~"cmp-2.*"?' }).click()
+    if (address !== '/alerts') await opened.page.locator('summary', { hasText: 'cmp-2' }).click()
     await opened.page.getByText('cmp-29', { exact: true }).waitFor()
   }
 })
 
-test('a preview has what its alerts share once, above them', async () => {
+test('a preview has a name once, with the objects and the count', async () => {
   await using opened = await fixture.open('/silences/new?filter={alertname="LoginFails"}', wide)
   const preview = opened.page.getByRole('region', { name: 'Alerts that it silences' })
-  expect(await preview.innerText()).toMatch(/^All have\s+service ssh\s+LoginFails\s+gate-.(?!.*ssh)/s)
+  expect(await preview.innerText()).toMatch(/^LoginFails\s+gate-., gate-.\s+2 alerts$/)
 })
 
 test('the keyboard keeps its place after a matcher is edited, and the creator is asked for once', async () => {

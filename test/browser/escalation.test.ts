@@ -83,7 +83,7 @@ test('the steps go on after a member is killed, until the link of a mail is used
   const { y = 0, height = 0 } = (await button.boundingBox()) ?? {}
   expect(y + height).toBeLessThan(phone.viewport.height)
   await using list = await openPage(browser, `${link.origin}/#/alerts`)
-  await list.page.getByText(/escalates at .* to lead/).waitFor()
+  await list.page.getByText(/escalates in .* to lead/).waitFor()
   expect(await other?.metric('tocsin_alerts_acknowledged')).toBe(0)
 
   await button.tap()

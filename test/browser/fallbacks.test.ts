@@ -49,7 +49,7 @@ test('the pages show who stands in, what waits for a digest, and which heartbeat
   await page.getByRole('link', { name: /^Alerts/ }).click()
   await page.getByText('operations stands in').waitFor()
   await page.getByRole('link', { name: 'Status 1 failing receiver' }).waitFor()
-  expect(await page.getByText('still to notify').count()).toBe(2)
+  expect(await page.getByText('is failing').count()).toBe(1)
   expect(await accessibilityFaults(page)).toEqual([])
   expect(opened.complaints).toEqual([])
 })

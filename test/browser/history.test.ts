@@ -77,7 +77,7 @@ describe('the list', () => {
     await entry(page, 'db-1').getByRole('button', { name: 'Disk' }).click()
     await expect.poll(() => entries(page).count()).toBe(2)
     await entry(page, 'db-1')
-      .getByRole('button', { name: 'instance db-1' })
+      .getByRole('button', { name: 'instance=db-1' })
       .click({ modifiers: ['Shift'] })
     await expect.poll(() => entries(page).count()).toBe(1)
     expect(hash(page)).toBe('#/history?filter={alertname="Disk",instance!="db-1"}&show=alerts')
@@ -89,9 +89,9 @@ describe('the list', () => {
     await using opened = await fixture.open('/history?show=notifications&receiver=ops')
     const { page } = opened
     await page.getByRole('button', { name: '2 alerts' }).click()
-    await page.getByRole('button', { name: 'instance db-2' }).waitFor()
+    await page.getByRole('button', { name: 'instance=db-2' }).waitFor()
     await page.getByRole('button', { name: 'show less' }).click()
-    await page.getByRole('button', { name: 'instance db-2' }).waitFor({ state: 'detached' })
+    await page.getByRole('button', { name: 'instance=db-2' }).waitFor({ state: 'detached' })
   })
 
   test('an entry about a notification shows what was sent', async () => {
@@ -230,7 +230,7 @@ describe('the search', () => {
 test('a group, an alert, a silence and a receiver lead to their history', async () => {
   await using opened = await fixture.open('/alerts?filter={alertname="Lag"}')
   const { page } = opened
-  await page.getByRole('button', { name: '47 s behind' }).click()
+  await page.getByText('47 s behind').click()
   await page.getByText('Times, events and routes').click()
   await page.getByTitle('History of this group').click()
   await entry(page, 'A group for broken was opened').waitFor()

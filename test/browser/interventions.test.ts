@@ -64,7 +64,7 @@ test('one key acknowledges an alert once the name is known, and others see it', 
   await using opened = await fixture.open('/alerts')
   await using phone = await fixture.open('/alerts', { viewport: { width: 360, height: 640 }, colorScheme: 'dark' })
   const { page } = opened
-  const line = (instance: string) => page.getByRole('button', { name: instance, exact: true })
+  const line = (instance: string) => page.getByRole('button', { name: `DiskFull ${instance}`, exact: true })
   const badges = phone.page.getByText('acknowledged by Ada')
   await line('db-1').press('a')
   await page.getByLabel('Your name').fill('Ada')
@@ -84,7 +84,7 @@ test('one key acknowledges an alert once the name is known, and others see it', 
   await using wall = await fixture.open('/wall')
   await wall.page.getByText('DiskFull').waitFor()
   expect(await wall.page.getByText('✓ Ada').count()).toBe(0)
-  await page.getByRole('button', { name: 'Acknowledge', exact: true }).click()
+  await line('db-3').press('a')
   await wall.page.getByText('✓ Ada').waitFor()
   expect(await accessibilityFaults(wall.page)).toEqual([])
 

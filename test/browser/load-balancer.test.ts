@@ -113,7 +113,7 @@ test('a silence is made, extended and expired', async () => {
   await page.getByRole('menuitem', { name: 'by 4 h' }).click()
   await page.getByText(/^Extended until/).waitFor()
   await page.getByRole('button', { name: 'Expire alertname="GroupA"' }).click()
-  await page.getByText('No active silence').waitFor()
+  await page.getByText('No current silence').waitFor()
   expect(form.complaints).toEqual([])
 })
 

@@ -9,7 +9,7 @@ import { chooseInView, type PageFixture, pageFixture, seriousFaults } from '../s
 
 const configuration = `
 route: { receiver: ops, group_by: [alertname, cluster], group_wait: 1h }
-receivers: [{ name: ops }]
+receivers: [{ name: ops, acknowledge_links: true }]
 `
 
 let fixture: PageFixture
@@ -46,7 +46,7 @@ test('the list begins with the most severe groups, and loads others when the use
   await page.getByText('The list has the first 48 of 200 groups.').waitFor({ state: 'attached' })
 
   await page.goto(`${fixture.router.url}/#/alerts?filter={instance="host-5999:9100"}`)
-  await page.getByRole('button', { name: 'Something is wrong on host-5999' }).waitFor()
+  await page.getByText('Something is wrong on host-5999').waitFor()
   await page.getByRole('link', { name: 'Silence this alert' }).click()
   await page.getByText('Silences 1 of 6,000 firing alerts').waitFor()
   expect(await seriousFaults(page)).toEqual([])
@@ -64,7 +64,7 @@ test('the overview and a grouping by labels count all alerts', async () => {
   const { page } = opened
   await expect
     .poll(() => page.locator('[data-index="0"]').innerText())
-    .toMatch(/500 critical\s+1,000 warning\s+500 info/)
+    .toMatch(/500 critical\s*1,000 warning\s*500 info/)
   await page.getByRole('button', { name: 'Show 1,995 more' }).first().waitFor()
   await chooseInView(page, 'Counts of labels')
   await page.getByRole('button', { name: 'postgres 2,000' }).waitFor()
@@ -99,10 +99,16 @@ test('pages that wait for the same window do not exceed --web.get-concurrency', 
 test('the actions of a group also cover the alerts that the list has not loaded', async () => {
   await using opened = await fixture.open('/alerts')
   const { page } = opened
-  await page.getByRole('button', { name: 'Acknowledge group' }).first().click()
+  await page
+    .getByRole('button', { name: /^Acknowledge \d+$/ })
+    .first()
+    .click()
   await page.getByLabel('Your name').fill('storage')
   await page.keyboard.press('Enter')
   await page.getByText('Acknowledged 60 alerts.').waitFor()
-  await page.getByRole('link', { name: 'Silence group' }).first().click()
+  await page
+    .getByRole('link', { name: /^Silence \d+$/ })
+    .first()
+    .click()
   await page.getByText('Silences 60 of 6,000 firing alerts').waitFor()
 })

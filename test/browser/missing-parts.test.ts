@@ -67,3 +67,14 @@ test('after an upgrade has removed a part, the page is not loaded again while it
   await page.clock.runFor(3000)
   await page.getByRole('heading', { name: 'Receivers' }).waitFor()
 })
+
+test('the filter takes Enter before any part has arrived', async () => {
+  await using opened = await fixture.open('/alerts')
+  const { page } = opened
+  await page.goto('about:blank')
+  await page.route(/\/assets\/(?!index-|react-|rolldown-)/, () => {})
+  await page.goto(`${fixture.router.url}/#/alerts`, { waitUntil: 'commit' })
+  await page.getByLabel('Filter alerts').fill('team=db')
+  await page.keyboard.press('Enter')
+  await expect.poll(() => decodeURIComponent(page.url())).toContain('team="db"')
+})

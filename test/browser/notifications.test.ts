@@ -21,7 +21,7 @@ test('notifies once of new alerts that match the filter and are severe enough', 
   )
   await using opened = await fixture.open('/alerts?filter={team="db"}')
   const { page } = opened
-  await page.getByRole('button', { name: /^Old\b/ }).waitFor()
+  await page.getByRole('heading', { name: /^Old\b/ }).waitFor()
   await page.getByText('live', { exact: true }).waitFor()
   await page.evaluate(() => {
     const shown: string[] = []

@@ -80,16 +80,13 @@ test('the alerts and commands for them can be copied', async () => {
   expect(opened.complaints).toEqual([])
 })
 
-test('the runbook is on the line of an alert, and its details begin with its own text', async () => {
+test('the details of an alert begin with its own text and its runbook', async () => {
   await using opened = await fixture.open('/alerts?filter={team="db"}')
   const { page } = opened
-  const runbook = page.getByRole('link', { name: 'Runbook', exact: true })
-  expect(await runbook.getAttribute('href')).toBe('https://runbooks.example/e')
   await page.setViewportSize({ width: 360, height: 740 })
-  await runbook.waitFor({ state: 'hidden' })
   await page.locator('[aria-expanded][class*=opener]').click()
   expect((await page.locator('[class*=details]').first().innerText()).replace(/\s+/g, ' ')).toMatch(
-    /^summary It is slow description Queries take 9 s runbook_url https:\/\/runbooks.example\/e .*team db/,
+    /^summary It is slow description Queries take 9 s runbook_url https:\/\/runbooks.example\/e .*team=db/,
   )
   expect(await page.getByRole('link', { name: 'Dashboard', exact: true }).count()).toBe(0)
 })

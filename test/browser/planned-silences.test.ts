@@ -47,7 +47,7 @@ test('one person silences two hosts for a night from suggestions, and another fi
   }
   const { size } = new Set(entries.flatMap(({ alerts }) => alerts.map(({ fingerprint }) => fingerprint)))
   await preview(page).getByText(`${size} alerts of 2 rules`).waitFor()
-  expect(await preview(page).getByRole('listitem').count()).toBe(4)
+  expect(await preview(page).getByText('2 alerts', { exact: true }).count()).toBe(2)
   expect(await preview(page).innerText()).not.toContain('spelling')
   expect(await seriousFaults(page)).toEqual([])
 
@@ -69,7 +69,6 @@ test('one person silences two hosts for a night from suggestions, and another fi
   await submit(second.page)
   await second.page.getByRole('link', { name: 'All silences' }).click()
   await second.page.getByRole('searchbox').fill('db-1.example.org')
-  await second.page.getByRole('button', { name: 'Show 1 pending' }).click()
   await second.page.getByRole('button', { name: /^Extend instance/ }).click()
   expect(await second.page.getByRole('menuitem').allInnerTexts()).not.toContain('Extend until 9:00')
   await second.page.getByRole('menuitem', { name: 'Extend by 1 h' }).click()

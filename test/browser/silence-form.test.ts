@@ -85,7 +85,7 @@ describe('a new silence', () => {
     await page.getByRole('option', { name: /^=\s+is\b/ }).click()
     await page.getByRole('option', { name: /^Disk/ }).click()
     await preview(page).getByText('Silences 6 of 18 firing alerts, 2 of them critical.').waitFor()
-    expect(await preview(page).locator('li').count()).toBe(6)
+    expect(await preview(page).locator('summary').innerText()).toMatch(/^Disk\s.*\s6 alerts$/)
     await expect.poll(() => hash(page)).toBe('#/silences/new?filter={alertname="Disk"}')
     await page.getByText('4 h', { exact: true }).click()
     await fillCreatorAndComment(page)
@@ -364,6 +364,8 @@ test.each([
   await preview(page).getByText('Silences 12 of 18').waitFor()
   await page.getByRole('button', { name: 'Add annotation' }).click()
   await page.getByText('custom end').click()
+  // axe finds a field too small that happens to be scrolled halfway behind the bar with the submit button.
+  await page.setViewportSize({ ...viewport, height: 1600 })
   expect(await seriousFaults(page)).toEqual([])
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(viewport.width)
 })

@@ -5,7 +5,7 @@
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { bulk } from '../support/bulk.ts'
-import { type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
+import { chooseInView, type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
 
 const configuration = `
 route: { receiver: ops, group_by: [alertname], group_wait: 0s }
@@ -87,12 +87,12 @@ describe('the list', () => {
     await lines(page).first().waitFor()
     const textOf = async (index: number): Promise<string | undefined> =>
       (await page.getByRole('listitem').allInnerTexts())[index]?.replace(/\s+/g, ' ')
-    await expect.poll(() => textOf(0)).toMatch(/^alertname="Disk" ann: new disks, see .*2 h 59 m left 2 alerts Extend/)
-    await expect.poll(() => textOf(1)).toMatch(/^cluster="eu 1" team="db" bob: idle 1 d 5 h left no alerts Extend/)
-    for (const state of ['active 2', 'pending 1', 'expired 1']) await page.getByText(state, { exact: true }).waitFor()
-    await page.getByText('pending 1', { exact: true }).click()
-    await lineOf(page, 'starts in 1 h 59 m').getByText('1 alert').waitFor()
-    expect(hash(page)).toBe('#/silences?state=pending')
+    await expect.poll(() => textOf(0)).toMatch(/^Disk new disks, see .*ann 2 h 59 m left Extend.* anywhere 2 alerts$/)
+    await expect
+      .poll(() => textOf(1))
+      .toMatch(/^Any alert .*idle ?bob 1 d 5 h left Extend.* cluster=eu 1 team=db no alerts$/)
+    for (const state of ['current 3', 'expired 1']) await page.getByText(state, { exact: true }).waitFor()
+    expect(await textOf(2)).toMatch(/^Planned Lag later.*\d, for 1 h .* 1 alert$/)
     await page.getByText('expired 1', { exact: true }).click()
     await lineOf(page, 'Gone').getByRole('link', { name: 'Recreate' }).waitFor()
     expect(opened.complaints).toEqual([])
@@ -110,14 +110,14 @@ describe('the list', () => {
     await page.reload()
     await expect.poll(() => lines(page).count()).toBe(1)
     await page.getByRole('searchbox').fill('no such thing')
-    await page.getByText('No active silence matches “no such thing”').waitFor()
+    await page.getByText('No current silence matches “no such thing”').waitFor()
     await page.getByRole('button', { name: 'Clear the search' }).click()
-    await expect.poll(() => lines(page).count()).toBe(2)
+    await expect.poll(() => lines(page).count()).toBe(3)
     expect(await page.getByRole('searchbox').inputValue()).toBe('')
-    await page.getByLabel('Creator', { exact: true }).selectOption('bob')
-    await expect.poll(() => lines(page).count()).toBe(1)
-    await page.getByLabel('Creator', { exact: true }).selectOption('')
-    await page.getByLabel('Sort by').selectOption('newest')
+    await chooseInView(page, 'Creator', 'bob')
+    await expect.poll(() => lines(page).count()).toBe(2)
+    await chooseInView(page, 'Creator', 'all')
+    await chooseInView(page, 'Sort by', 'last updated')
     await expect.poll(async () => (await lines(page).first().innerText()).includes('eu 1')).toBe(true)
     expect(hash(page)).toBe('#/silences?order=newest')
   })
@@ -133,7 +133,7 @@ describe('the list', () => {
     await page.locator('a.mono').click()
     await page.getByRole('heading', { name: 'Active silence' }).waitFor()
     expect(hash(page)).toBe(`#/silences/${id}`)
-    await expect.poll(() => page.locator('section[aria-label="Silenced alerts"] li').count()).toBe(2)
+    await page.getByRole('region', { name: 'Silenced alerts' }).getByText('2 alerts').waitFor()
     await page.getByRole('link', { name: 'Show alerts' }).click()
     await page.waitForURL(/#\/alerts\?filter=/)
     await page.goto(`${fixture.router.url}/#/silences/00000000-0000-0000-0000-000000000000`)
@@ -185,14 +185,13 @@ describe('the actions', () => {
     const timezoneId = `Etc/GMT${behind < 0 ? '' : '+'}${behind}`
     await using opened = await fixture.open('/silences?search=Night', { timezoneId })
     const { page } = opened
-    await lines(page).first().click()
-    await page.getByRole('button', { name: 'Extend', exact: true }).click()
+    await page.getByRole('button', { name: /^Extend / }).click()
     await page.getByRole('menuitem', { name: 'Extend until 9:00' }).click()
     await page.getByText(/^Extended until/).waitFor()
     expect(Date.parse((await read(id)).endsAt)).toBe(threeOClock + 6 * hour)
     await page.getByRole('button', { name: 'Dismiss' }).click()
     await page.getByText(/^[56] h.* left/).waitFor()
-    await page.getByRole('button', { name: 'Extend', exact: true }).click()
+    await page.getByRole('button', { name: /^Extend / }).click()
     await expect.poll(() => page.getByRole('menuitem').last().innerText()).toBe('Extend by 1 week')
     await expire(id)
   })
@@ -204,7 +203,7 @@ describe('the actions', () => {
     await page.getByRole('button', { name: 'Expire alertname="Expire"' }).click()
     await page.getByText('Silence expired').waitFor()
     expect((await read(id)).status.state).toBe('expired')
-    await page.getByText('No active silence').waitFor()
+    await page.getByText('No current silence').waitFor()
     await page.getByRole('button', { name: 'Undo' }).click()
     await page.getByText('Undone', { exact: true }).waitFor()
     const again = (await lines(page).first().getAttribute('data-silence')) ?? ''
@@ -268,7 +267,7 @@ describe('the actions', () => {
     await page.keyboard.press('x')
     await page.getByText('1 selected').waitFor()
     await page.keyboard.press('Enter')
-    await page.getByRole('button', { name: 'Expire now' }).waitFor()
+    await page.getByRole('button', { name: 'Copy link' }).waitFor()
     await page.keyboard.press('k')
     await page.keyboard.press('e')
     await page.getByText(/^Extended until/).waitFor()
@@ -324,7 +323,7 @@ describe('accessibility', bulk, () => {
     await using opened = await fixture.open('/silences', { colorScheme, viewport })
     const { page } = opened
     await lines(page).first().click()
-    await page.getByRole('button', { name: 'Expire now' }).waitFor()
+    await page.getByRole('button', { name: 'Copy link' }).waitFor()
     await page.getByRole('checkbox').first().check()
     expect(await seriousFaults(page)).toEqual([])
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(viewport.width)

@@ -51,7 +51,12 @@ test.each([
   expect(await first.locator('[title^=pod]').getAttribute('title')).toContain(
     LabelSet.fromRecord(left?.labels ?? {}).get('pod'),
   )
-  expect(await first.getByRole('button', { name: 'Acknowledge' }).isVisible()).toBe(true)
+  expect(
+    await page
+      .locator('[data-index="0"]')
+      .getByRole('button', { name: /^Acknowledge/ })
+      .isVisible(),
+  ).toBe(true)
 })
 
 test.each([
@@ -76,7 +81,10 @@ test('the exact name of an alert becomes a matcher', async () => {
 
 test('the silence of a group has its labels, its names and the filter, and so covers the next pod', async () => {
   await using opened = await fixture.open('/alerts?group=namespace&filter={team="shop",namespace!=""}')
-  await opened.page.getByRole('link', { name: 'Silence group' }).first().click()
+  await opened.page
+    .getByRole('link', { name: /^Silence \d+$/ })
+    .first()
+    .click()
   await expect
     .poll(async () => (await chips(opened.page)).sort())
     .toEqual(['alertname="KubePodCrashLooping"', 'namespace!=""', 'namespace="checkout"', 'team="shop"'])

@@ -41,7 +41,7 @@ const hash = (page: Page): string => decodeURIComponent(new URL(page.url()).hash
 test('the page begins with the default view of the server, and shows the others in a menu', async () => {
   await using opened = await fixture.open('/')
   const { page } = opened
-  await expect.poll(() => groupTitles(page)).toEqual(['team db'])
+  await expect.poll(() => groupTitles(page)).toEqual(['team=db'])
   expect(hash(page)).toBe('#/alerts?view=Databases')
   await expect.poll(() => page.title()).toBe('(2) Databases · Tocsin')
   await page.getByRole('button', { name: 'View: Databases' }).click()
@@ -53,7 +53,7 @@ test('the page begins with the default view of the server, and shows the others 
   await expect.poll(() => groupTitles(page)).toHaveLength(3)
   // Another filter is another view.
   await page.goto(`${fixture.router.url}/#/alerts?view=Databases`)
-  await expect.poll(() => groupTitles(page)).toEqual(['team db'])
+  await expect.poll(() => groupTitles(page)).toEqual(['team=db'])
   await page.getByRole('button', { name: 'Remove team="db"' }).click()
   await expect.poll(() => hash(page)).toBe('#/alerts?group=team&customGrouping=true')
   await page.getByRole('button', { name: 'View', exact: true }).waitFor()
@@ -104,7 +104,7 @@ test('the user saves a view in the browser, exports, deletes and imports it', as
 test('a view has columns, and labels have links and colours', async () => {
   await using opened = await fixture.open('/alerts?view=Machines')
   const { page } = opened
-  const line = page.getByRole('button', { name: /^DiskFull/ })
+  const line = page.getByRole('button', { name: /^DiskFull/, expanded: false })
   await line.waitFor()
   // Where the text of each cell begins.
   const lefts = await page

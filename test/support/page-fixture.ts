@@ -150,9 +150,9 @@ export async function accessibilityFaults(page: Page, exceptions: readonly strin
   }, exceptions)
 }
 
-/** Returns the titles of the groups on the Alerts page. That of a lone alert is the name on its line. */
+/** Returns the titles of the groups on the Alerts page. */
 export async function groupTitles(page: Page): Promise<readonly string[]> {
-  const titles = await page.locator('h2, [data-lone=true] [class*=opener] > :first-child').allInnerTexts()
+  const titles = await page.locator('h2').allInnerTexts()
   return titles.map((title) => title.replace(/\s+/g, ' ').trim())
 }
 

@@ -3,7 +3,7 @@
 
 import { textNames } from '../../model/annotation-names.ts'
 import { isIdentifying, isMinor } from '../../model/labels/distinguishing-labels.ts'
-import { isExporterLabel, type NamingLabels, namingLabels } from '../../model/labels/naming-labels.ts'
+import { isExporterLabel, type NamingLabels, namingLabels, placeNames } from '../../model/labels/naming-labels.ts'
 import { shortenValues } from '../../model/labels/shorten-values.ts'
 import { cached } from '../cached.ts'
 import { type Label, type Labels, labelOf, namedValues, sharedLabels, summaryOf } from '../filter/labels.ts'
@@ -24,6 +24,8 @@ interface ComparedAlert {
 
 export interface LineLabel {
   readonly name: string
+  /** For a matcher, if it is not `=`. */
+  readonly operator?: string
   readonly value: string
   /** The value without what the other lines have too. */
   readonly short: string
@@ -60,10 +62,10 @@ export interface AlertComparison {
   /** Returns the labels of a line. Together with the name, they differ from those of all other lines. */
   labelsOf(alert: ComparedAlert): readonly LineLabel[]
   /**
-   * Returns the labels of a line that neither name it nor stand in the header. Those that a reader needs most come
-   * first.
+   * Divides the labels that the header lacks: the object is what the alert is about, and the tags say where, and what
+   * else. Labels that say little, or are the exporter's, are left out unless they tell two rows apart.
    */
-  othersOf(alert: ComparedAlert): readonly LineLabel[]
+  rowOf(alert: ComparedAlert): Readonly<Record<'object' | 'tags', readonly LineLabel[]>>
   /** Returns the first text of an alert that not all have, shortened as far as its line requires. */
   textOf(alert: ComparedAlert): string
 }
@@ -126,17 +128,17 @@ export function compareAlerts(alerts: readonly ComparedAlert[], options: Compari
   const othersAmong = (alert: ComparedAlert, isWanted: (name: string) => boolean): readonly LineLabel[] => {
     const { labels, annotations = {} } = alert
     const named = labelsOf(alert).map(({ name }) => name)
-    const left = ['alertname', 'severity', 'uid', ...elsewhere, ...common, ...named]
+    const left = ['alertname', ...elsewhere, ...common, ...named]
     const said = [summaryOf(annotations), ...[...named, ...elsewhere].map((name) => labelOf(labels, name))].join(' ')
     const words = new Set(said.split(/\s+/))
     const lateness = (name: string): number => {
       const value = labelOf(labels, name)
-      if (isMinor(name)) return 3
-      return words.has(value) || isExporterLabel(name, namedValues(labels))
-        ? 2
-        : Number(value.length > maxValueInText || /^job(?:_|$)/.test(name))
+      return words.has(value) ? 2 : Number(value.length > maxValueInText || /^job(?:_|$)/.test(name))
     }
-    const names = Object.keys(labels).filter((name) => isWanted(name) && !left.includes(name) && labels[name] !== '')
+    const isShown = (name: string): boolean => !isMinor(name) && !isExporterLabel(name, namedValues(labels))
+    const names = Object.keys(labels).filter(
+      (name) => isWanted(name) && !left.includes(name) && labels[name] !== '' && isShown(name),
+    )
     return kindOf(labelOf(labels, 'alertname'))
       .order(columns.length > 0 ? [] : names.slice(0, maxOthers))
       .toSorted((one, other) => lateness(one) - lateness(other))
@@ -148,7 +150,14 @@ export function compareAlerts(alerts: readonly ComparedAlert[], options: Compari
   return {
     sharedLabels: inHeader,
     sharedOthers: hasHeader && alerts[0] ? othersAmong(alerts[0], (name) => sharedNames.includes(name)) : [],
-    othersOf: (alert) => othersAmong(alert, (name) => !hasHeader || !sharedNames.includes(name)),
+    rowOf(alert) {
+      const named = labelsOf(alert)
+      const things = named.filter(({ name }) => columns.length > 0 || !placeNames.includes(name))
+      // Without anything narrower, a namespace or a cluster is the object.
+      const object = things.length > 0 ? things : named.slice(0, 1).map((each) => ({ ...each, isNameOptional: false }))
+      const places = named.filter(({ name }) => !object.some((each) => each.name === name))
+      return { object, tags: [...places, ...othersAmong(alert, (name) => !hasHeader || !sharedNames.includes(name))] }
+    },
     sharedText,
     nameOf,
     labelsOf,

@@ -1,5 +1,6 @@
 // A row of labels in their colours. A click on one filters the alerts.
 
+import { Fragment } from 'react'
 import { LabelButton, type LabelButtonProps } from '../components/labels/label-button.tsx'
 import { type LabelStyles, labelColor } from './label-styles.ts'
 
@@ -10,6 +11,8 @@ interface LabelButtonsProps extends Pick<LabelButtonProps, 'variant' | 'onPick'>
 
 export function LabelButtons({ labels, styles, ...props }: LabelButtonsProps) {
   return labels.map(([name, value]) => (
-    <LabelButton key={name} name={name} value={value} color={labelColor(styles, name, value)} {...props} />
+    <Fragment key={name}>
+      <LabelButton name={name} value={value} color={labelColor(styles, name, value)} {...props} />{' '}
+    </Fragment>
   ))
 }

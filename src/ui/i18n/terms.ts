@@ -9,6 +9,8 @@ export const severityNames = { critical: t`critical`, warning: t`warning`, info:
 export const alertStateNames = { active: t`active`, silenced: t`silenced`, inhibited: t`inhibited`, muted: t`muted` }
 
 /** The word for each state of a silence. */
+export const listedStateNames = { active: t`current`, expired: t`expired` } as const
+
 export const silenceStateNames = {
   active: t({ message: 'active', context: 'state of a silence' }),
   pending: t`pending`,

@@ -2,13 +2,14 @@ import { expect, test } from 'vitest'
 import { parseMatchers } from '../../model/matchers/matcher-parser.ts'
 import { lineMatchers } from './line-matchers.ts'
 
-test('a line has the most important matchers, and those that distinguish it', () => {
-  const all = ['pod="p",zone="1"', 'pod="p",zone="2"', 'pod="q",zone="1"'].map((own) =>
-    parseMatchers(`{a="1",b="2",${own},alertname="A"}`, 'fallback'),
-  )
-  expect(all.map(lineMatchers(all)).map(String)).toEqual([
-    'alertname="A",pod="p",zone="1"',
-    'alertname="A",pod="p",zone="2"',
-    'alertname="A",pod="q"',
-  ])
+test.each([
+  [
+    '{alertname="DiskFull",pod="node-exporter-bstsq",job="node-exporter",instance="db-1:9100",severity="warning"}',
+    ['DiskFull', ['db-1:9100'], ['job', 'pod', 'severity']],
+  ],
+  ['{alertname=~"A|B",instance!="db-1"}', ['A, B', [], ['instance']]],
+  ['{instance=~"db-.*",alertname!="Watchdog"}', ['', ['db-.*'], ['alertname']]],
+])('%s', (text, expected) => {
+  const { name, object, tags } = lineMatchers(parseMatchers(text, 'fallback'))
+  expect([name, object.map(({ value }) => value), tags.map(({ name }) => name).sort()]).toEqual(expected)
 })

@@ -1,35 +1,41 @@
-// Chooses the matchers that the line of a silence shows. One that was made from an alert has a dozen. The functions are
-// pure.
+// Arranges the matchers of a silence as the labels of an alert's row are arranged. The function is pure.
 
-import { compareLabels } from '../../model/labels/distinguishing-labels.ts'
+import { byImportance } from '../../model/labels/distinguishing-labels.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
-import { cached } from '../cached.ts'
-import { namedValues } from '../filter/labels.ts'
-import { sortedMatchers } from '../filter/matchers-for-labels.ts'
+import { compareAlerts, type LineLabel } from '../alerts/alert-comparison.ts'
+import type { Labels } from '../filter/labels.ts'
 
-/** A silence with more matchers shows only some. */
-const maxComplete = 4
+export interface LineMatchers {
+  /** The names of the alerts that it is limited to, or '' if it matches any. */
+  readonly name: string
+  readonly object: readonly LineLabel[]
+  /** All other matchers. */
+  readonly tags: readonly LineLabel[]
+}
 
-/**
- * Returns a function that gives the most important matchers of one of the silences, and those that distinguish it from
- * the others.
- */
-export function lineMatchers(
-  all: readonly (readonly Matcher[])[],
-): (matchers: readonly Matcher[]) => readonly Matcher[] {
-  // These are usually the name of the alert, and its pod or instance.
-  const leading = (matchers: readonly Matcher[]) => sortedMatchers(matchers).slice(0, 2)
-  const lookalikes = Map.groupBy(
-    all.filter(({ length }) => length > maxComplete),
-    (matchers) => leading(matchers).join(),
-  )
-  return cached((matchers) => {
-    if (matchers.length <= maxComplete) return matchers
-    const first = leading(matchers)
-    const sets = lookalikes
-      .get(first.join())
-      ?.map((set) => Object.fromEntries(set.map((matcher) => [matcher.name, String(matcher)])))
-    const { distinguishing } = compareLabels((sets ?? []).map((labels) => namedValues(labels)))
-    return [...new Set([...first, ...matchers.filter(({ name }) => distinguishing.includes(name))])]
-  })
+/** @param annotations of an alert that the silence matches. Its text shows which label is its object */
+export function lineMatchers(matchers: readonly Matcher[], annotations: Labels = {}): LineMatchers {
+  const named = matchers.find(({ name, type }) => name === 'alertname' && !type.startsWith('!'))
+  const positive = matchers.filter(({ type, value }) => !type.startsWith('!') && value !== '')
+  const alert = { labels: Object.fromEntries(positive.map((each) => [each.name, shownValue(each)])), annotations }
+  const { object, tags } = compareAlerts([alert], { title: { alertname: '' } }).rowOf(alert)
+  const order = [...[...object, ...tags].map(({ name }) => name), ...byImportance(matchers.map(({ name }) => name))]
+  const sorted = matchers
+    .filter((each) => each !== named)
+    .toSorted((one, other) => order.indexOf(one.name) - order.indexOf(other.name))
+  const inObject = (each: Matcher) => positive.includes(each) && object.find(({ name }) => name === each.name)
+  const toLabel = (each: Matcher): LineLabel => {
+    const [operator, value] = [each.onlyValues ? '=' : each.type, shownValue(each)]
+    const isNameOptional = !!named && operator === '=' && !!(inObject(each) || undefined)?.isNameOptional
+    return { name: each.name, operator, value, short: value || '""', isNameOptional }
+  }
+  return {
+    name: named ? shownValue(named) : '',
+    object: sorted.filter(inObject).map(toLabel),
+    tags: sorted.filter((each) => !inObject(each)).map(toLabel),
+  }
+}
+
+function shownValue({ onlyValues, value }: Matcher): string {
+  return onlyValues?.join(', ') ?? value
 }

@@ -1,24 +1,24 @@
-// A short list of alerts. What they share stands above their lines.
+// A list of alerts with one line for each name, which opens to all alerts with that name.
 
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
-import { useMemo } from 'react'
+import { useMemo, useState } from 'react'
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import { compareAlerts } from '../../alerts/alert-comparison.ts'
-import { LineLabels, OtherLabels } from '../../alerts/line-labels.tsx'
-import { severityOf, severityText } from '../../alerts/severity.ts'
+import { LabelTags } from '../../alerts/line-labels.tsx'
+import { severityOf } from '../../alerts/severity.ts'
 import { useCommonLabels } from '../../alerts/use-common-labels.ts'
 import { useAllGroups } from '../../api/queries.ts'
 import { alertSearch } from '../../filter/alert-links.ts'
 import { labelOf } from '../../filter/labels.ts'
-import { moreText } from '../../i18n/terms.ts'
+import { alertCountText } from '../../i18n/terms.ts'
 import { Age } from '../time/times.tsx'
 import classes from './alert-summary-list.module.css'
 
-/** The maximum number of alerts in the list. The Alerts page shows all alerts. */
-const maxAlerts = 100
+/** No line has room for more objects. */
+const maxObjects = 8
 
-type ListedAlert = Pick<WireAlert, 'fingerprint' | 'labels' | 'startsAt'>
+type ListedAlert = Pick<WireAlert, 'fingerprint' | 'labels' | 'startsAt'> & Partial<Pick<WireAlert, 'annotations'>>
 
 export interface AlertSummaryListProps {
   readonly alerts: readonly ListedAlert[]
@@ -28,47 +28,57 @@ export interface AlertSummaryListProps {
   readonly extra?: ReadonlySet<ListedAlert>
 }
 
-/** Lists the first alerts in the given order, and counts the rest. */
-export function AlertSummaryList({ alerts, extra, isPast = false }: AlertSummaryListProps) {
-  const hidden = alerts.length - maxAlerts
+/** Keeps the order of the alerts. */
+export function AlertSummaryList({ alerts, ...props }: AlertSummaryListProps) {
   const common = useCommonLabels(useAllGroups().data?.alerts)
-  const comparison = useMemo(
-    () => compareAlerts(alerts.slice(0, maxAlerts), { common, isPartial: alerts.length > maxAlerts, lineLength: 120 }),
-    [alerts, common],
+  const byName = useMemo(() => [...Map.groupBy(alerts, ({ labels }) => labelOf(labels, 'alertname'))], [alerts])
+  return byName.map(([name, own]) => <NameLine key={name} name={name} alerts={own} common={common} {...props} />)
+}
+
+function NameLine(props: AlertSummaryListProps & { readonly name: string; readonly common: readonly string[] }) {
+  const { name, alerts, common, extra, isPast = false } = props
+  const [isOpen, setOpen] = useState(false)
+  const { rowOf } = useMemo(
+    () =>
+      compareAlerts(isOpen ? alerts : alerts.slice(0, maxObjects), {
+        title: { alertname: name },
+        common,
+        isPartial: true,
+        lineLength: 120,
+      }),
+    [alerts, name, common, isOpen],
   )
-  const shared = comparison.sharedLabels
-    .filter(([name]) => name !== 'alertname')
-    .map(([name, value]) => ({ name, value, short: value, isNameOptional: false }))
+  const objectOf = (alert: ListedAlert): string =>
+    rowOf(alert)
+      .object.map(({ short }) => short)
+      .join(' ')
+  const count = alerts.filter((alert) => extra?.has(alert)).length
   return (
-    <>
-      {shared.length + comparison.sharedOthers.length > 0 && (
-        <p className={`${classes.labels} ${classes.shared}`}>
-          <span className="quiet">{t`All have`}</span>
-          <LineLabels labels={shared} />
-          <OtherLabels labels={comparison.sharedOthers} />
-        </p>
-      )}
-      <ul className={classes.list}>
-        {alerts.slice(0, maxAlerts).map((alert) => (
-          <li key={alert.fingerprint} className={classes.alert} data-severity={severityOf(alert.labels)}>
-            <span className={classes.labels}>
+    <details className={classes.name} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary data-severity={severityOf(alerts[0]?.labels ?? {})}>
+        <strong>{name || t`Unnamed alert`}</strong>
+        <span className={classes.cut}>
+          {count > 0 && <strong className={classes.extra}>{t`${count} not chosen`}</strong>}
+          {alerts.slice(0, maxObjects).map(objectOf).filter(Boolean).join(', ')}
+        </span>
+        <small className="quiet">{alertCountText(alerts.length)}</small>
+      </summary>
+      {isOpen &&
+        alerts.map((alert) => (
+          <div key={alert.fingerprint} className={classes.alert}>
+            <span className={classes.cut}>
               {extra?.has(alert) && <strong className={classes.extra}>{t`not chosen`}</strong>}
               <Link
-                className={classes.name}
                 to={isPast ? '/history' : '/alerts'}
                 search={isPast ? { fingerprint: [alert.fingerprint] } : alertSearch(alert)}
               >
-                {labelOf(alert.labels, 'alertname') || t`Unnamed alert`}
-              </Link>
-              <LineLabels labels={comparison.labelsOf(alert)} />
-              <OtherLabels labels={comparison.othersOf(alert)} />
+                {objectOf(alert) || name}
+              </Link>{' '}
+              <LabelTags labels={rowOf(alert).tags} />
             </span>
-            <span className={classes.severity}>{severityText(alert.labels)}</span>
             <Age at={alert.startsAt} />
-          </li>
+          </div>
         ))}
-        {hidden > 0 && <li className={classes.rest}>{moreText(hidden)}</li>}
-      </ul>
-    </>
+    </details>
   )
 }

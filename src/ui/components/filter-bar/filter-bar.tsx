@@ -31,8 +31,6 @@ interface FilterBarProps {
   readonly isOneAlert?: boolean
   /** Called with the text of the input while the user types. */
   readonly onType?: (text: string) => void
-  /** Called once. It returns the text with which the input begins. */
-  readonly takeTyped?: () => string
   /** How many alerts each matcher matches. Its chip shows the number. */
   readonly counts?: ReadonlyMap<Matcher, number>
   /**
@@ -108,7 +106,6 @@ export function FilterBar(props: FilterBarProps) {
         onAdd={(added) => onChange(added.reduce(props.isOneAlert ? addChip : addValue, chips))}
         onSearch={search && ((words) => search.onChange(`${search.text} ${words}`.trim()))}
         onType={props.onType}
-        takeTyped={props.takeTyped}
         onTakeBackLast={() => {
           if (search?.text) {
             search.onChange('')

@@ -1,22 +1,12 @@
 // The input of the filter bar. It first suggests label names, then operators, then values, until the matcher is
-// complete.
+// complete. It loads with the page, so it does without React Aria's combobox, which would delay the first alerts.
 
-import {
-  type ClipboardEvent,
-  type KeyboardEvent,
-  type Ref,
-  useContext,
-  useLayoutEffect,
-  useMemo,
-  useState,
-} from 'react'
-import { ComboBox, ComboBoxStateContext, Input, ListBox, ListBoxItem } from 'react-aria-components'
+import { type ClipboardEvent, type KeyboardEvent, type Ref, useId, useMemo, useState } from 'react'
 import { type Chip, isSearch, parseTyped } from '../../filter/chip.ts'
 import { type Suggestion, suggest } from '../../filter/completion.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { formatNumber } from '../../i18n/formats.ts'
 import { whenCompilable } from '../../regexps/re2js-on-demand.ts'
-import { Popover } from '../popover/popover.tsx'
 import classes from './matcher-input.module.css'
 
 interface MatcherInputProps {
@@ -26,7 +16,6 @@ interface MatcherInputProps {
   readonly addsOnBlur: boolean
   readonly inputRef: Ref<HTMLInputElement>
   readonly onType: ((text: string) => void) | undefined
-  readonly takeTyped: (() => string) | undefined
   readonly onSearch: ((words: string) => void) | undefined
   readonly onAdd: (chips: readonly Chip[]) => void
   /** Removes the last chip and returns its text, so the user can edit it. Returns undefined when there is no chip. */
@@ -34,28 +23,25 @@ interface MatcherInputProps {
 }
 
 export function MatcherInput(props: MatcherInputProps) {
-  const { vocabulary, label, placeholder, addsOnBlur, inputRef, onAdd, onTakeBackLast, takeTyped } = props
+  const { vocabulary, label, placeholder, addsOnBlur, inputRef, onAdd, onTakeBackLast } = props
+  const id = useId()
   const [text, setText] = useState('')
-  // False after the user has added a matcher, because the suggestions would hide the alerts that the matcher has found.
-  const [hasSuggestions, setHasSuggestions] = useState(true)
-  const suggestions = useMemo(
-    () =>
-      hasSuggestions ? suggest(text, vocabulary).map((suggestion) => ({ ...suggestion, id: idOf(suggestion) })) : [],
-    [hasSuggestions, text, vocabulary],
-  )
-  const edit = (next: string): void => {
+  // The list closes after a matcher is added, because it would hide the alerts that the matcher has found.
+  const [isOpen, setOpen] = useState(false)
+  /** The index of the suggestion that the arrow keys have reached, or -1. */
+  const [chosen, setChosen] = useState(-1)
+  const suggestions = useMemo(() => (isOpen ? suggest(text, vocabulary) : []), [isOpen, text, vocabulary])
+
+  const show = (next: string, hasList: boolean): void => {
     setText(next)
+    setOpen(hasList)
+    setChosen(-1)
+  }
+  const edit = (next: string): void => {
+    show(next, true)
     props.onType?.(next)
-    setHasSuggestions(true)
   }
-  useLayoutEffect(() => {
-    const typed = takeTyped?.()
-    if (typed) setText(typed)
-  }, [takeTyped])
-  const clear = (): void => {
-    setText('')
-    setHasSuggestions(false)
-  }
+  const clear = (): void => show('', false)
   const add = (chips: readonly Chip[]): void => {
     onAdd(chips)
     clear()
@@ -66,11 +52,8 @@ export function MatcherInput(props: MatcherInputProps) {
       clear()
     } else whenCompilable(written, (compilable) => add(parseTyped(compilable, vocabulary)))
   }
-  const accept = (suggestion: Suggestion | undefined): void => {
-    if (suggestion === undefined) return
-    if (suggestion.isComplete) addText(suggestion.text)
-    else edit(suggestion.text)
-  }
+  const accept = ({ isComplete, text }: Suggestion): void => (isComplete ? addText(text) : edit(text))
+
   /** Adds pasted matchers immediately. Puts any other pasted text into the input, so the user can edit it. */
   const onPaste = (event: ClipboardEvent): void => {
     const pasted = event.clipboardData.getData('text/plain').trim()
@@ -84,95 +67,81 @@ export function MatcherInput(props: MatcherInputProps) {
     })
   }
 
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
+    const { key } = event
+    const suggestion = suggestions[chosen]
+    if (event.nativeEvent.isComposing) return
+    if (suggestion !== undefined && (key === 'Enter' || key === 'Tab')) accept(suggestion)
+    else if (key === 'Enter') {
+      if (text.trim() !== '') addText(text)
+    } else if (key === 'ArrowDown' || key === 'ArrowUp') {
+      const last = suggest(text, vocabulary).length - 1
+      setOpen(true)
+      setChosen(key === 'ArrowDown' ? Math.min(chosen + 1, last) : chosen < 0 ? last : Math.max(chosen - 1, 0))
+    } else if (key === 'Escape') {
+      if (suggestions.length === 0) event.currentTarget.blur()
+      else event.stopPropagation()
+      show(text, false)
+    } else if (key === 'Backspace' && text === '') {
+      const last = onTakeBackLast()
+      if (last !== undefined) edit(last)
+    } else return
+    event.preventDefault()
+  }
+
   return (
-    <ComboBox
-      aria-label={label}
-      className={classes.combobox ?? ''}
-      allowsCustomValue
-      items={suggestions}
-      inputValue={text}
-      onInputChange={edit}
-      value={null}
-      onChange={(id) => accept(suggestions.find((suggestion) => suggestion.id === id))}
-      onBlur={() => {
-        if (addsOnBlur && text.trim() !== '') addText(text)
-        setHasSuggestions(true)
-      }}
-    >
-      <TextInput
-        inputRef={inputRef}
+    <div className={classes.combobox}>
+      <input
+        ref={inputRef}
+        role="combobox"
+        className={classes.input}
+        aria-label={label}
+        aria-autocomplete="list"
+        aria-expanded={suggestions.length > 0}
+        aria-controls={suggestions.length > 0 ? id : undefined}
+        aria-activedescendant={suggestions[chosen] && `${id}-${chosen}`}
         placeholder={placeholder}
+        autoCapitalize="off"
+        autoComplete="off"
+        spellCheck={false}
+        value={text}
+        onChange={(event) => edit(event.currentTarget.value)}
         onPaste={onPaste}
-        onEnter={() => text.trim() !== '' && addText(text)}
-        onOpen={() => setHasSuggestions(true)}
-        onBackspaceAtStart={() => {
-          const last = onTakeBackLast()
-          if (last !== undefined) edit(last)
+        onKeyDown={onKeyDown}
+        onClick={() => setOpen(true)}
+        onBlur={() => {
+          show(text, false)
+          if (addsOnBlur && text.trim() !== '') addText(text)
         }}
       />
-      <Popover placement="bottom start">
-        <ListBox<Suggestion & { readonly id: string }> className={classes.list ?? ''}>
-          {({ id, label, count }) => (
-            <ListBoxItem id={id} textValue={label} className={classes.option ?? ''}>
-              <span className={classes.text}>{label}</span>
-              {count !== undefined && <span className={classes.count}>{formatNumber(count)}</span>}
-            </ListBoxItem>
-          )}
-        </ListBox>
-      </Popover>
-    </ComboBox>
+      {suggestions.length > 0 && (
+        // A press on the list must not take the focus from the input.
+        <div id={id} role="listbox" aria-label={label} className={classes.list} onMouseDown={(e) => e.preventDefault()}>
+          {suggestions.map((suggestion, index) => (
+            // biome-ignore lint/a11y/useFocusableInteractive: the focus stays in the input
+            // biome-ignore lint/a11y/useKeyWithClickEvents: the input handles the keys
+            <div
+              key={`${suggestion.kind} ${suggestion.text}`}
+              ref={index === chosen ? scrollIntoView : undefined}
+              id={`${id}-${index}`}
+              role="option"
+              className={classes.option}
+              aria-selected={index === chosen}
+              data-focused={index === chosen || undefined}
+              onClick={() => accept(suggestion)}
+            >
+              <span className={classes.text}>{suggestion.label}</span>
+              {suggestion.count !== undefined && (
+                <span className={classes.count}>{formatNumber(suggestion.count)}</span>
+              )}
+            </div>
+          ))}
+        </div>
+      )}
+    </div>
   )
 }
 
-function idOf({ kind, text }: Suggestion): string {
-  return `${kind} ${text}`
-}
-
-interface TextInputProps {
-  readonly inputRef: Ref<HTMLInputElement>
-  readonly placeholder: string
-  readonly onPaste: (event: ClipboardEvent) => void
-  /** Called when the user presses Enter while no suggestion has the focus. */
-  readonly onEnter: () => void
-  /** Called when the user opens the suggestions with a click or an arrow key. */
-  readonly onOpen: () => void
-  /** Called when the user presses Backspace in an empty input. */
-  readonly onBackspaceAtStart: () => void
-}
-
-function TextInput({ inputRef, placeholder, onPaste, onEnter, onOpen, onBackspaceAtStart }: TextInputProps) {
-  const combobox = useContext(ComboBoxStateContext)
-  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
-    const hasChosen = combobox?.isOpen === true && combobox.selectionManager.focusedKey !== null
-    if (event.key === 'Enter') {
-      // Otherwise the Enter key would submit the form around the input.
-      event.preventDefault()
-      if (!hasChosen) onEnter()
-    } else if (event.key === 'Tab' && hasChosen) {
-      event.preventDefault()
-      combobox.commit()
-    } else if (event.key === 'Escape' && combobox?.isOpen !== true) {
-      event.currentTarget.blur()
-    } else if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
-      onOpen()
-    } else if (event.key === 'Backspace' && event.currentTarget.value === '') {
-      event.preventDefault()
-      onBackspaceAtStart()
-    }
-  }
-  return (
-    <Input
-      ref={inputRef}
-      className={classes.input ?? ''}
-      placeholder={placeholder}
-      autoCapitalize="off"
-      spellCheck={false}
-      onPaste={onPaste}
-      onKeyDown={onKeyDown}
-      onClick={() => {
-        onOpen()
-        combobox?.open(null, 'manual')
-      }}
-    />
-  )
+function scrollIntoView(option: HTMLElement | null): void {
+  option?.scrollIntoView({ block: 'nearest' })
 }

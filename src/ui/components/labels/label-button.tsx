@@ -14,7 +14,7 @@ export interface LabelButtonProps {
   readonly value: string
   readonly onPick: PickLabel
   /** `title` shows the value in bold, and omits the name of the `alertname` label. */
-  readonly variant: 'chip' | 'text' | 'title' | 'value'
+  readonly variant: 'chip' | 'text' | 'title'
   /** The colour behind the value. By default it has none. */
   readonly color?: WireColor | undefined
 }
@@ -27,13 +27,11 @@ export function LabelButton({ name, value, onPick, variant, color }: LabelButton
   return (
     <button
       type="button"
-      className={`${classes.label} ${classes[variant === 'value' ? 'text' : variant]}`}
+      className={`${classes.label} ${classes[variant]}`}
       title={t`Click to filter by ${name}="${value}", Shift-click to exclude it`}
       onClick={pick}
     >
-      {variant === 'value' || (variant === 'title' && name === 'alertname') ? null : (
-        <span className={classes.name}>{name} </span>
-      )}
+      {variant === 'title' && name === 'alertname' ? null : <span className={classes.name}>{name}=</span>}
       <span className={classes.value} data-color={color}>
         {value === '' ? t`none` : withBreaks(value)}
       </span>

@@ -112,3 +112,25 @@ export function MenuSection({
     </AriaMenuSection>
   )
 }
+
+interface ChoicesProps<Value> {
+  readonly label: string
+  readonly value: Value
+  readonly options: readonly { readonly value: Value; readonly text: string }[]
+  readonly onChange: (value: Value) => void
+}
+
+/** A submenu in which the user chooses one value. */
+export function Choices<Value extends string>({ label, value, options, onChange }: ChoicesProps<Value>) {
+  return (
+    <Submenu label={label} value={options.find((option) => option.value === value)?.text ?? value}>
+      <MenuSection aria-label={label} selectionMode="single" selectedKeys={[`is ${value}`]}>
+        {options.map((option) => (
+          <MenuItem key={option.value} id={`is ${option.value}`} onAction={() => onChange(option.value)}>
+            {option.text}
+          </MenuItem>
+        ))}
+      </MenuSection>
+    </Submenu>
+  )
+}

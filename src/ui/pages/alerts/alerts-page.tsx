@@ -3,30 +3,31 @@
 
 import { t } from '@lingui/core/macro'
 import { useNavigate } from '@tanstack/react-router'
-import { Suspense, useCallback, useMemo, useRef, useState } from 'react'
+import { useMemo, useRef } from 'react'
 import { Matcher } from '../../../model/matchers/matcher.ts'
 import { useCommonLabels } from '../../alerts/use-common-labels.ts'
 import { failureText } from '../../api/failure-text.ts'
 import { fetchAllGroups, useGroups, useGroupsWindow, useSharedViews } from '../../api/queries.ts'
 import { useViewAlerts } from '../../components/browser-tab/use-view-alerts.ts'
 import { Button } from '../../components/button/button.tsx'
+import card from '../../components/card/card.module.css'
+import type { FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { SelectionBar } from '../../components/selection-bar/selection-bar.tsx'
 import { useShortcuts } from '../../components/shortcuts/use-shortcuts.ts'
 import { silenceSearch } from '../../filter/alert-links.ts'
 import { addChip, chipOf } from '../../filter/chip.ts'
 import { useMaySilence } from '../../identity/use-identity.ts'
-import { lazyPart } from '../../loading/lazy-part.ts'
 import { useServices } from '../../services.tsx'
 import { useAfterPaint } from '../../use-after-paint.ts'
 import { useAcknowledge } from './acknowledge/use-acknowledge.tsx'
 import classes from './alerts-page.module.css'
+import { AlertsToolbar } from './alerts-toolbar.tsx'
 import { writeAlertsView } from './alerts-view.ts'
 import { EmptyState } from './empty-state.tsx'
 import { AlertList } from './list/alert-list.tsx'
 import { LoadingState } from './loading-state.tsx'
 import { NewAlertsPill } from './new-alerts-pill.tsx'
-import { SearchStandIn } from './search-stand-in.tsx'
 import { uniqueAlerts } from './view-model/entries.ts'
 import type { DisplayGroup } from './view-model/grouping.ts'
 import { listedAlerts } from './view-model/listed-alerts.ts'
@@ -38,9 +39,6 @@ import { useSelection } from './view-model/use-selection.ts'
 import { useStableOrder } from './view-model/use-stable-order.ts'
 import { maxWindow, windowParameters } from './view-model/window-parameters.ts'
 import { useCurrentView } from './views/use-views.ts'
-
-// The browser loads the toolbar's code after it has drawn the alerts.
-const AlertsToolbar = lazyPart(async () => (await import('./alerts-toolbar.tsx')).AlertsToolbar)
 
 const noStyles = {}
 
@@ -55,18 +53,8 @@ export function AlertsPage() {
   const model = useAlertsViewModel(isLoading ? undefined : ofView, view)
   const currentView = useCurrentView(view)
   const { selected, ...selection } = useSelection()
-  const hasToolbar = useAfterPaint(model.isLoaded || isError)
-  const [focusRequests, setFocusRequests] = useState(0)
-  const standIn = useRef<HTMLInputElement>(null)
-  const [hasStandIn, setStandIn] = useState(true)
-  const takeTyped = useCallback(() => {
-    setStandIn(false)
-    return standIn.current?.value ?? ''
-  }, [])
-  const focusFilter = (): void => {
-    setFocusRequests((count) => count + 1)
-    standIn.current?.focus()
-  }
+  const isPainted = useAfterPaint(model.isLoaded || isError)
+  const filter = useRef<FilterBarHandle>(null)
   const { acknowledge, dialog } = useAcknowledge()
   const maySilence = useMaySilence()
   const navigate = useNavigate()
@@ -84,10 +72,9 @@ export function AlertsPage() {
   const { columns, hidden, isCompact } = view
   const styles = useSharedViews().data?.labels ?? noStyles
   const common = useCommonLabels(data?.alerts)
-  const hasAcknowledge = maySilence && model.all.some(({ group }) => group.expectsAcknowledgement)
   const layout = useMemo(
-    () => ({ columns, hidden, isCompact, styles, common, hasAcknowledge }),
-    [columns, hidden, isCompact, styles, common, hasAcknowledge],
+    () => ({ columns, hidden, isCompact, styles, common }),
+    [columns, hidden, isCompact, styles, common],
   )
   const open = useMemo(() => new Set(view.open), [view.open])
   const rows = useMemo(() => toRows(order, { groups: expandedGroups, alerts: open }), [order, expandedGroups, open])
@@ -111,7 +98,7 @@ export function AlertsPage() {
     }
   }
   useShortcuts([
-    { key: '/', label: t`Filter alerts`, run: focusFilter },
+    { key: '/', label: t`Filter alerts`, run: () => filter.current?.focus() },
     {
       key: 'Escape',
       label: t`Close details and clear the selection`,
@@ -141,22 +128,13 @@ export function AlertsPage() {
   return (
     <>
       <PageTitle isHidden>{currentView?.name ?? t`Alerts`}</PageTitle>
-      <div className={classes.toolbar}>
-        {hasStandIn && (
-          <SearchStandIn ref={standIn} onFocus={focusFilter} onSearch={(search) => change({ search, open: [] })} />
-        )}
-        <Suspense>
-          {hasToolbar && (
-            <AlertsToolbar control={control} model={model} focusRequests={focusRequests} takeTyped={takeTyped} />
-          )}
-        </Suspense>
-      </div>
+      <AlertsToolbar control={control} model={model} filterRef={filter} isPainted={isPainted} />
       <NewAlertsPill order={order} onUpdate={update} />
       {!model.isLoaded && <LoadingState isError={isError} />}
       {data !== undefined && model.isLoaded && rows.length === 0 && (
         <EmptyState data={data} control={control} model={model} />
       )}
-      <div ref={list}>
+      <div ref={list} className={card.ground}>
         {rows.length > 0 && (
           <AlertList
             rows={rows}

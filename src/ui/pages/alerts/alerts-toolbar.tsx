@@ -2,7 +2,7 @@
 
 import { plural, t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
-import { memo, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { memo, type Ref, Suspense, useMemo, useState } from 'react'
 import { wildcardFor } from '../../../model/matchers/correct-matcher.ts'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { matcherText } from '../../../model/matchers/typed-matchers.ts'
@@ -15,15 +15,13 @@ import { labelOf } from '../../filter/labels.ts'
 import { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { formatNumber } from '../../i18n/formats.ts'
 import { alertStateNames } from '../../i18n/terms.ts'
+import { lazyPart } from '../../loading/lazy-part.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { useDebounced } from '../../use-debounced.ts'
 import classes from './alerts-toolbar.module.css'
 import { alertStates } from './alerts-view.ts'
-import { DayChart } from './overview/day-chart.tsx'
 import { LabelPanel, Severities } from './overview/overview.tsx'
-import { StateIcon } from './state-badge.tsx'
-import { ViewMenu } from './view-menu.tsx'
 import { silenceListSearch } from './view-model/listed-alerts.ts'
 import type { ViewControl } from './view-model/use-alerts-view.ts'
 import type { AlertsViewModel } from './view-model/use-alerts-view-model.ts'
@@ -31,10 +29,9 @@ import type { AlertsViewModel } from './view-model/use-alerts-view-model.ts'
 interface AlertsToolbarProps {
   readonly control: ViewControl
   readonly model: AlertsViewModel
-  /** The filter takes the focus whenever this number grows. The user may ask for that before the toolbar is loaded. */
-  readonly focusRequests: number
-  /** Returns what the user has typed before that. */
-  readonly takeTyped: () => string
+  readonly filterRef: Ref<FilterBarHandle>
+  /** The menu and the chart load only after the browser has drawn the alerts. */
+  readonly isPainted: boolean
 }
 
 /**
@@ -43,16 +40,10 @@ interface AlertsToolbarProps {
  */
 const overviewDelay: Duration = 500
 
-export const AlertsToolbar = memo(function AlertsToolbar({
-  control,
-  model,
-  focusRequests,
-  takeTyped,
-}: AlertsToolbarProps) {
-  const filterRef = useRef<FilterBarHandle>(null)
-  useLayoutEffect(() => {
-    if (focusRequests > 0) filterRef.current?.focus()
-  }, [focusRequests])
+const ViewMenu = lazyPart(async () => (await import('./view-menu.tsx')).ViewMenu)
+const DayChart = lazyPart(async () => (await import('./overview/day-chart.tsx')).DayChart)
+
+export const AlertsToolbar = memo(function AlertsToolbar({ control, model, filterRef, isPainted }: AlertsToolbarProps) {
   const { view, change } = control
   const matchers = matchersOf(view.chips)
   const isValid = (matchers.length > 0 || view.search + view.receiver !== '') && matchers.length === view.chips.length
@@ -69,6 +60,11 @@ export const AlertsToolbar = memo(function AlertsToolbar({
   const vocabulary = counted ?? model.vocabulary
   const pick = (matcher: Matcher): void => change({ chips: addChip(view.chips, chipOf(matcher)), open: [] })
   const valuesOf = (name: string) => (model.received ?? []).map(({ labels }) => labelOf(labels, name))
+  // The usual view needs no checkbox for the active alerts, nor one for a rare state that no alert has.
+  const isUsual = view.states.size === 1 && view.states.has('active')
+  const offeredStates = alertStates.filter(
+    (state) => !isUsual || state === 'silenced' || (state !== 'active' && model.counts[state] > 0),
+  )
   const overview = { alerts: model.alerts, counts: model.severities, onPick: pick }
   return (
     <search
@@ -79,7 +75,6 @@ export const AlertsToolbar = memo(function AlertsToolbar({
     >
       <FilterBar
         ref={filterRef}
-        takeTyped={takeTyped}
         label={t`Filter alerts`}
         chips={view.chips}
         vocabulary={vocabulary}
@@ -102,26 +97,25 @@ export const AlertsToolbar = memo(function AlertsToolbar({
             {plural(model.total, { one: 'Silence this alert', other: 'Silence these #' })}
           </Link>
         )}
-        <ViewMenu control={control} model={model} vocabulary={vocabulary} />
       </FilterBar>
+      <Suspense>{isPainted && <ViewMenu control={control} model={model} vocabulary={vocabulary} />}</Suspense>
       <div className={classes.options} data-toolbar>
         <Severities {...overview} unanswered={model.unanswered} />
         <fieldset className={classes.states}>
           <legend className="visually-hidden">{t`States`}</legend>
-          {alertStates.map((state) => (
+          {offeredStates.map((state) => (
             <label key={state} className={classes.state}>
               <input
                 type="checkbox"
                 checked={view.states.has(state)}
                 onChange={() => change({ states: view.states.symmetricDifference(new Set([state])), open: [] })}
               />
-              <StateIcon state={state} />
               {alertStateNames[state]} <span className="figures quiet">{formatNumber(model.counts[state])}</span>
             </label>
           ))}
         </fieldset>
       </div>
-      {hasChart && <DayChart chips={chartChips} />}
+      <Suspense>{hasChart && isPainted && <DayChart chips={chartChips} />}</Suspense>
       {hasLabelPanel && <LabelPanel {...overview} counted={counted} />}
     </search>
   )

@@ -14,7 +14,7 @@ export function StateBadge({ state }: { readonly state: AlertState }) {
 }
 
 /** The icon alone, for places that already show the word. */
-export function StateIcon({ state }: { readonly state: AlertState }) {
+function StateIcon({ state }: { readonly state: AlertState }) {
   return (
     <svg className={classes.icon} width="12" height="12" viewBox="0 0 12 12" aria-hidden="true">
       {shapes[state]}

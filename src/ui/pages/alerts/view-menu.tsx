@@ -5,7 +5,7 @@ import { t } from '@lingui/core/macro'
 import { useNavigate } from '@tanstack/react-router'
 import { useState } from 'react'
 import { quoteRegexp } from '../../../model/matchers/matcher-sets.ts'
-import { MenuButton, MenuItem, MenuSection, Submenu } from '../../components/menu/menu.tsx'
+import { Choices, MenuButton, MenuItem, MenuSection } from '../../components/menu/menu.tsx'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
@@ -42,7 +42,7 @@ export function ViewMenu({ control: { view, change }, model, vocabulary }: ViewM
     <>
       <MenuButton
         label={current === undefined ? t`View` : t`View: ${current.name}`}
-        variant="icon"
+        variant="secondary"
         button={
           <>
             {current?.name ?? t`View`} <span aria-hidden="true">▾</span>
@@ -80,27 +80,6 @@ export function ViewMenu({ control: { view, change }, model, vocabulary }: ViewM
       </MenuButton>
       {isDialogOpen && <ViewsDialog view={view} onClose={() => setDialogOpen(false)} />}
     </>
-  )
-}
-
-interface ChoicesProps<Value> {
-  readonly label: string
-  readonly value: Value
-  readonly options: readonly { readonly value: Value; readonly text: string }[]
-  readonly onChange: (value: Value) => void
-}
-
-function Choices<Value extends string>({ label, value, options, onChange }: ChoicesProps<Value>) {
-  return (
-    <Submenu label={label} value={options.find((option) => option.value === value)?.text ?? value}>
-      <MenuSection aria-label={label} selectionMode="single" selectedKeys={[`is ${value}`]}>
-        {options.map((option) => (
-          <MenuItem key={option.value} id={`is ${option.value}`} onAction={() => onChange(option.value)}>
-            {option.text}
-          </MenuItem>
-        ))}
-      </MenuSection>
-    </Submenu>
   )
 }
 

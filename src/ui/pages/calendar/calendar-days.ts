@@ -73,13 +73,14 @@ export function calendarEntries({ silences, schedules, occurrences }: Sources): 
   return entries.sort((a, b) => a.start - b.start)
 }
 
-/**
- * Returns the entries that overlap a day. Those that last all day come last, so that long silences do not hide what
- * changes.
- */
+/** Whether an entry is a silence of two days or more. It would be in every cell, and hide what changes. */
+export function lastsForDays({ start, end, occurrence }: CalendarEntry): boolean {
+  return occurrence === undefined && end - start >= 2 * day
+}
+
+/** Returns the entries that overlap a day, except those that last for days. */
 export function entriesOn({ start, end }: CalendarDay, entries: readonly CalendarEntry[]): readonly CalendarEntry[] {
-  const rank = (entry: CalendarEntry): number => Number(entry.start <= start && entry.end >= end)
-  return entries.filter((entry) => entry.start < end && entry.end > start).sort((a, b) => rank(a) - rank(b))
+  return entries.filter((entry) => entry.start < end && entry.end > start && !lastsForDays(entry))
 }
 
 /**

@@ -14,7 +14,7 @@ import { useMaySilence } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import type { SearchParams } from '../../url-search.ts'
-import { calendarEntries, dayAfter, entriesOn } from './calendar-days.ts'
+import { calendarEntries, dayAfter, entriesOn, lastsForDays } from './calendar-days.ts'
 import classes from './calendar-page.module.css'
 import { DayColumn } from './day-column.tsx'
 import { ScheduleList } from './schedule-list.tsx'
@@ -48,10 +48,11 @@ function Week({ week }: { readonly week: number }) {
   const { data: silences } = useSilences()
   const { data: schedules } = useSchedules()
   const { data, error } = useOccurrences(dayAfter(today, week * 7, zone).start, dayAfter(today, week * 7 + 6, zone).end)
-  const columns = useMemo(() => {
+  const { columns, lasting } = useMemo(() => {
     const entries = silences && schedules && data && calendarEntries({ silences, schedules, ...data })
     const days = Array.from({ length: 7 }, (_, index) => dayAfter(today, week * 7 + index, zone))
-    return days.map((day) => ({ day, entries: entries && entriesOn(day, entries) }))
+    const columns = days.map((day) => ({ day, entries: entries && entriesOn(day, entries) }))
+    return { columns, lasting: entries?.filter(lastsForDays).length ?? 0 }
   }, [silences, schedules, data, today, week, zone])
   return (
     <>
@@ -61,6 +62,11 @@ function Week({ week }: { readonly week: number }) {
           <DayColumn key={column.day.date} {...column} now={now} zone={zone} />
         ))}
       </div>
+      {lasting > 0 && (
+        <p>
+          <Link to="/silences">{t`Silences that last for days: ${lasting}`}</Link>
+        </p>
+      )}
       {data?.isComplete === false && (
         <p className="quiet">{t`Some occurrences of frequent schedules are not shown.`}</p>
       )}

@@ -5,6 +5,7 @@ import { Link } from '@tanstack/react-router'
 import { isActiveAt } from '../../../alerting/pipeline/time-intervals.ts'
 import type { Route } from '../../../alerting/routing/route.ts'
 import { quoteRegexp } from '../../../model/matchers/matcher-sets.ts'
+import { buttonClass } from '../../components/button/button.tsx'
 import { MatcherChip } from '../../components/labels/matcher-chip.tsx'
 import { alertCountText } from '../../i18n/terms.ts'
 import { RouteActivity, type Timing } from './route-activity.tsx'
@@ -88,6 +89,7 @@ function AlertsLink({ receiver, count }: { readonly receiver: string; readonly c
   const { alerts, groups } = count
   return (
     <Link
+      className={buttonClass('text')}
       to="/alerts"
       search={{ receiver: [quoteRegexp(receiver)], silenced: ['true'], inhibited: ['true'], muted: ['true'] }}
     >

@@ -38,8 +38,8 @@ export function MatchersField({ draftState: { draft, preview, known, change }, e
   const common = useCommonLabels(useAllGroups().data?.alerts)
   const leading = useMemo(() => {
     const alerts = preview.matching.slice(0, 1)
-    const { labelsOf, othersOf } = compareAlerts(alerts, { common })
-    return ['alertname', ...[...alerts.flatMap(labelsOf), ...alerts.flatMap(othersOf)].map(({ name }) => name)]
+    const rows = alerts.map(compareAlerts(alerts, { common }).rowOf)
+    return ['alertname', ...rows.flatMap(({ object, tags }) => [...object, ...tags]).map(({ name }) => name)]
   }, [preview, common])
   const ofEachBar = { vocabulary, onType, counts, maxChips: variants.length > 0 ? 1 : maxChips, addsOnBlur: true }
   return (

@@ -4,20 +4,20 @@ import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import { Button } from '../../components/button/button.tsx'
-import { silenceStateNames } from '../../i18n/terms.ts'
+import { listedStateNames } from '../../i18n/terms.ts'
 import classes from './empty-state.module.css'
-import { type SilenceState, type SilencesView, silenceStates } from './model/silences-view.ts'
+import { type ListedState, listedStates, type SilencesView } from './model/silences-view.ts'
 
 interface EmptyStateProps {
   readonly view: SilencesView
   /** How many silences of each state the search finds. */
-  readonly counts: Readonly<Record<SilenceState, number>>
+  readonly counts: Readonly<Record<ListedState, number>>
   readonly onChange: (change: Partial<SilencesView>) => void
 }
 
 export function EmptyState({ view, counts, onChange }: EmptyStateProps) {
   const { search, creator } = view
-  const state = silenceStateNames[view.state]
+  const state = listedStateNames[view.state]
   if (search !== '' || creator !== '') {
     return (
       <div className={classes.empty}>
@@ -26,14 +26,14 @@ export function EmptyState({ view, counts, onChange }: EmptyStateProps) {
           {search === '' && t`No ${state} silence was created by ${creator}.`}
           {search !== '' && creator !== '' && t`No ${state} silence matches “${search}” and was created by ${creator}.`}
         </p>
-        {silenceStates.map(
+        {listedStates.map(
           (other) =>
             counts[other] > 0 && (
               <p key={other}>
                 <Button
                   variant="primary"
                   onClick={() => onChange({ state: other })}
-                >{t`Show ${counts[other]} ${silenceStateNames[other]}`}</Button>
+                >{t`Show ${counts[other]} ${listedStateNames[other]}`}</Button>
               </p>
             ),
         )}

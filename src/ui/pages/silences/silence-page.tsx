@@ -3,16 +3,24 @@
 import { t } from '@lingui/core/macro'
 import { Link, useParams } from '@tanstack/react-router'
 import { useMemo } from 'react'
+import { formatMatchers } from '../../../model/matchers/matcher.ts'
 import { useAllGroups } from '../../api/queries.ts'
 import { AlertSummaryList } from '../../components/alert-summary-list/alert-summary-list.tsx'
+import { Button, buttonClass } from '../../components/button/button.tsx'
+import { Fact } from '../../components/fact-list/fact-list.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
+import { alertCountText } from '../../i18n/terms.ts'
+import { useMaySilence } from '../../identity/use-identity.ts'
+import { SilenceComment } from '../../silences/silence-comment.tsx'
 import { SilenceNotFound } from '../../silences/silence-not-found.tsx'
 import { SuccessorLink } from '../../silences/successor-link.tsx'
+import { ExtendMenu } from './list/extend-menu.tsx'
 import { SilenceDetails } from './list/silence-details.tsx'
 import { TimeLeft } from './list/time-left.tsx'
-import { type SilenceItem, stateAt } from './model/silence-item.ts'
+import { alertsOf, type SilenceItem, stateAt } from './model/silence-item.ts'
+import type { SilenceState } from './model/silences-view.ts'
 import { useSilenceActions } from './model/use-silence-actions.ts'
-import { useAlertCounts, useSilenceItems, useStateTime } from './model/use-silence-items.ts'
+import { useSilenceItems, useStateTime } from './model/use-silence-items.ts'
 import { MutedAlerts } from './muted-alerts.tsx'
 import classes from './silence-page.module.css'
 
@@ -36,31 +44,55 @@ const titles = { active: t`Active silence`, pending: t`Pending silence`, expired
 function SilenceView({ item }: { readonly item: SilenceItem }) {
   const { id } = item.silence
   const state = stateAt(item, useStateTime(useMemo(() => [item], [item])))
-  const alertCounts = useAlertCounts()
-  const actions = useSilenceActions()
+  const all = useAllGroups().data?.alerts
+  const alerts = useMemo(() => alertsOf(item, state, all ?? []), [item, state, all])
+  const maySilence = useMaySilence()
   return (
     <>
       <PageTitle>{titles[state]}</PageTitle>
       {state === 'expired' && <SuccessorLink id={id} />}
       <div className={classes.summary}>
         <TimeLeft item={item} />
-        <Link to="/silences" search={state === 'active' ? {} : { state: [state] }}>{t`All silences`}</Link>
+        <Link to="/silences" search={state === 'expired' ? { state: [state] } : {}}>{t`All silences`}</Link>
       </div>
-      <SilenceDetails item={item} state={state} count={alertCounts.get(id) ?? 0} actions={actions} />
-      {state === 'active' && <SilencedAlerts id={id} />}
+      <SilenceDetails item={item} hasMatchers actions={maySilence && <Actions item={item} state={state} />}>
+        <Fact name={t`Comment`}>
+          <SilenceComment text={item.silence.comment} />
+        </Fact>
+        <Fact name={t`Creator`}>{item.silence.createdBy}</Fact>
+        {state !== 'expired' && (
+          <Fact name={state === 'active' ? t`Silenced` : t`Matching`}>
+            {alerts.length === 0 ? t`no alerts` : alertCountText(alerts.length)}{' '}
+            <Link
+              to="/alerts"
+              search={{ filter: [formatMatchers(item.matchers)], silenced: ['true'] }}
+            >{t`Show alerts`}</Link>
+          </Fact>
+        )}
+      </SilenceDetails>
+      {state === 'active' && alerts.length > 0 && (
+        <section aria-label={t`Silenced alerts`}>
+          <h2 className={classes.heading}>{t`Silenced alerts`}</h2>
+          <AlertSummaryList alerts={alerts} />
+        </section>
+      )}
       {state !== 'pending' && <MutedAlerts silenceId={id} />}
     </>
   )
 }
 
-function SilencedAlerts({ id }: { readonly id: string }) {
-  const { data } = useAllGroups()
-  const alerts = useMemo(() => (data?.alerts ?? []).filter(({ status }) => status.silencedBy.includes(id)), [data, id])
-  if (alerts.length === 0) return null
+function Actions({ item, state }: { readonly item: SilenceItem; readonly state: SilenceState }) {
+  const { extend, expire } = useSilenceActions()
+  const isLive = state !== 'expired'
   return (
-    <section aria-label={t`Silenced alerts`}>
-      <h2 className={classes.heading}>{t`Silenced alerts`}</h2>
-      <AlertSummaryList alerts={alerts} />
-    </section>
+    <>
+      {isLive && (
+        <ExtendMenu items={[item]} label={t`Extend`} variant="primary" onExtend={(by) => void extend([item], by)} />
+      )}
+      <Link className={buttonClass()} to="/silences/$silenceId/edit" params={{ silenceId: item.silence.id }}>
+        {isLive ? t`Edit` : t`Recreate`}
+      </Link>
+      {isLive && <Button onClick={() => void expire([item])}>{t`Expire now`}</Button>}
+    </>
   )
 }

@@ -12,10 +12,11 @@ import type { SearchParams } from '../../url-search.ts'
 import { EmptyState } from './empty-state.tsx'
 import { ExtendMenu } from './list/extend-menu.tsx'
 import { SilenceList } from './list/silence-list.tsx'
+import type { SilenceItem } from './model/silence-item.ts'
 import { countByCreator, findSilences } from './model/silence-item.ts'
 import { readSilencesView, type SilencesView, writeSilencesView } from './model/silences-view.ts'
 import { useSilenceActions } from './model/use-silence-actions.ts'
-import { useAlertCounts, useSilenceItems, useStateTime } from './model/use-silence-items.ts'
+import { useSilenceItems, useStateTime } from './model/use-silence-items.ts'
 import { SilencesToolbar } from './silences-toolbar.tsx'
 
 export function SilencesPage() {
@@ -25,13 +26,22 @@ export function SilencesPage() {
   const { error } = useSilences()
   const items = useSilenceItems()
   const now = useStateTime(items)
-  const alertCounts = useAlertCounts()
   const alerts = useAllGroups().data?.alerts
   const search = useDeferredValue(view.search)
   const { state, creator, order } = view
+  // A silence keeps its place when it is extended, until the user sorts anew.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another order or list forgets the places
+  const sortedAs = useMemo(() => {
+    const firstSeen = new Map<string, SilenceItem>()
+    return (item: SilenceItem): SilenceItem => {
+      const first = firstSeen.get(item.silence.id) ?? item
+      firstSeen.set(item.silence.id, first)
+      return first
+    }
+  }, [order, state])
   const found = useMemo(
-    () => findSilences(items ?? [], { state, creator, order, search, now, alertCounts, alerts }),
-    [items, state, creator, order, search, now, alertCounts, alerts],
+    () => findSilences(items ?? [], { state, creator, order, search, now, alerts, sortedAs }),
+    [items, state, creator, order, search, now, alerts, sortedAs],
   )
   const creators = useMemo(() => countByCreator(items ?? []), [items])
   const [selectedIds, setSelectedIds] = useState<ReadonlySet<string>>(new Set())
@@ -73,8 +83,8 @@ export function SilencesPage() {
       )}
       <SilenceList
         items={found.items}
-        state={state}
-        alertCounts={alertCounts}
+        now={now}
+        alerts={alerts}
         selected={selectedIds}
         actions={actions}
         onSelect={select}

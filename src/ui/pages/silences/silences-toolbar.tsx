@@ -5,24 +5,24 @@ import { Link } from '@tanstack/react-router'
 import type { Ref } from 'react'
 import { buttonClass } from '../../components/button/button.tsx'
 import { ChoiceGroup } from '../../components/field/choice-group.tsx'
-import { SelectField } from '../../components/field/select-field.tsx'
 import { useSearchField } from '../../components/field/use-search-field.ts'
-import { silenceStateNames } from '../../i18n/terms.ts'
+import { Choices, MenuButton } from '../../components/menu/menu.tsx'
+import { listedStateNames } from '../../i18n/terms.ts'
 import type { SearchParams } from '../../url-search.ts'
 import type { CreatorCount } from './model/silence-item.ts'
 import {
+  type ListedState,
+  listedStates,
   readSilencesView,
   type SilenceOrder,
-  type SilenceState,
   type SilencesView,
   silenceOrders,
-  silenceStates,
 } from './model/silences-view.ts'
 import classes from './silences-toolbar.module.css'
 
 interface SilencesToolbarProps {
   readonly view: SilencesView
-  readonly counts: Readonly<Record<SilenceState, number>>
+  readonly counts: Readonly<Record<ListedState, number>>
   readonly creators: readonly CreatorCount[]
   readonly onChange: (change: Partial<SilencesView>) => void
   readonly searchRef: Ref<HTMLInputElement>
@@ -41,6 +41,7 @@ export function SilencesToolbar({ view, counts, creators, onChange, searchRef }:
     readSearch,
     onChange: (text) => onChange({ search: text }),
   })
+  const menuName = view.creator === '' ? t`View` : `${t`View`}: ${view.creator}`
   return (
     <search className={classes.toolbar} data-toolbar aria-label={t`Silences`}>
       <ChoiceGroup
@@ -48,7 +49,7 @@ export function SilencesToolbar({ view, counts, creators, onChange, searchRef }:
         isLabelHidden
         value={view.state}
         onChange={(state) => onChange({ state })}
-        choices={silenceStates.map((state) => ({ value: state, text: silenceStateNames[state], count: counts[state] }))}
+        choices={listedStates.map((state) => ({ value: state, text: listedStateNames[state], count: counts[state] }))}
       />
       <input
         ref={searchRef}
@@ -59,18 +60,20 @@ export function SilencesToolbar({ view, counts, creators, onChange, searchRef }:
         value={search}
         onChange={(event) => setSearch(event.currentTarget.value)}
       />
-      <SelectField
-        label={t`Creator`}
-        value={view.creator}
-        onChange={(creator) => onChange({ creator })}
-        options={[{ value: '', text: t`all` }, ...creatorOptions(creators, view.creator)]}
-      />
-      <SelectField
-        label={t`Sort by`}
-        value={view.order}
-        onChange={(order) => onChange({ order })}
-        options={silenceOrders.map((order) => ({ value: order, text: orderText[order] }))}
-      />
+      <MenuButton label={menuName} variant="secondary" button={`${menuName} ▾`}>
+        <Choices
+          label={t`Creator`}
+          value={view.creator}
+          onChange={(creator) => onChange({ creator })}
+          options={[{ value: '', text: t`all` }, ...creatorOptions(creators, view.creator)]}
+        />
+        <Choices
+          label={t`Sort by`}
+          value={view.order}
+          onChange={(order) => onChange({ order })}
+          options={silenceOrders.map((order) => ({ value: order, text: orderText[order] }))}
+        />
+      </MenuButton>
       <Link to="/silences/calendar" className={buttonClass()}>{t`Calendar`}</Link>
       <Link to="/silences/new" className={buttonClass('primary')}>{t`New silence`}</Link>
     </search>

@@ -1,12 +1,12 @@
 // Shows to whom an alert, or a whole group, is escalated next, and when.
 
 import { t } from '@lingui/core/macro'
-import { Trans } from '@lingui/react/macro'
 import { useQuery } from '@tanstack/react-query'
 import type { WireEscalation } from '../../../../features/escalation/schema.ts'
 import { minute } from '../../../../model/time/instant.ts'
 import type { QueryName } from '../../../api/query-names.ts'
-import { ShortTime } from '../../../components/time/times.tsx'
+import { formatDuration } from '../../../components/time/format-time.ts'
+import { useNow } from '../../../components/time/times.tsx'
 import { useServices } from '../../../services.tsx'
 import classes from './acknowledgement.module.css'
 
@@ -40,16 +40,11 @@ export function sharedEscalation(all: readonly (WireEscalation | undefined)[]): 
 
 export function NextStepBadge({ next, reached }: WireEscalation) {
   const receiver = next?.at === undefined ? (reached.at(-1) ?? '') : next.receiver
+  const now = useNow()
   if (receiver === '') return null
+  // Whole minutes, so that the list does not change every second.
+  const time = next?.at && formatDuration(Math.max(1, Math.ceil((Date.parse(next.at) - now) / minute)) * minute)
   return (
-    <span className={classes.step}>
-      {next?.at === undefined ? (
-        t`escalated to ${receiver}`
-      ) : (
-        <Trans>
-          escalates at <ShortTime at={next.at} /> to {receiver}
-        </Trans>
-      )}
-    </span>
+    <span className={classes.step}>{time ? t`escalates in ${time} to ${receiver}` : t`escalated to ${receiver}`}</span>
   )
 }

@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { type CSSProperties, useCallback, useEffect, useRef, useState } from 'react'
+import card from '../../../components/card/card.module.css'
 import { useShortcuts } from '../../../components/shortcuts/use-shortcuts.ts'
 import { useMaySilence } from '../../../identity/use-identity.ts'
 import { useMediaQuery } from '../../../use-media-query.ts'
@@ -38,8 +39,8 @@ export function AlertList(props: AlertListProps) {
   const { rows, view, open, selected, addedAt, layout, actions, onExpandGroup, onSilence } = props
 
   const isNarrow = useMediaQuery('(max-width: 900px)')
-  const estimateSize = (index: number): number =>
-    estimatedHeight(rows[index]?.kind, { isNarrow, isCompact: layout.isCompact })
+  // In pixels, until a row has been measured.
+  const estimateSize = (index: number): number => (rows[index]?.kind === 'group' ? 38 : 28) + (isNarrow ? 20 : 0)
   const { virtualizer, listProps, rowProps } = useWindowList({
     count: rows.length,
     estimateSize,
@@ -63,7 +64,7 @@ export function AlertList(props: AlertListProps) {
   }
   const acknowledgements = useAcknowledgements()
   const escalations = useEscalations()
-  const factsOf = useGroupFacts(rows, layout, isNarrow)
+  const factsOf = useGroupFacts(rows, layout)
   const mayAcknowledge = useMaySilence()
   const acknowledge = (hasDialog: boolean): void => {
     if (selected.size > 0) actions.acknowledge([...selected], hasDialog)
@@ -79,13 +80,10 @@ export function AlertList(props: AlertListProps) {
     { key: 'A', label: t`Acknowledge with a note`, run: () => acknowledge(true) },
   ])
 
-  const widths = {
-    '--actions-width': layout.hasAcknowledge ? '224px' : '120px',
-    '--place-width': layout.columns.length > 0 ? `${156 * layout.columns.length + 4}px` : undefined,
-  }
+  const lineHeight = { '--line-height': layout.isCompact ? '24px' : undefined } as CSSProperties
   const stableActions = useStableActions({ ...actions, onFocus: cursor.onFocus })
   return (
-    <div {...listProps} className={classes.list} style={{ ...listProps.style, ...widths } as CSSProperties}>
+    <div {...listProps} className={classes.list} style={{ ...listProps.style, ...lineHeight }}>
       {virtualizer.getVirtualItems().map(({ index, key, start }) => {
         const row = rows[index]
         if (row === undefined) return null
@@ -98,6 +96,8 @@ export function AlertList(props: AlertListProps) {
                 view={view}
                 styles={layout.styles}
                 mayAcknowledge={mayAcknowledge}
+                selected={selected}
+                acknowledgement={acknowledgements?.get(factsOf(row.group).lone?.entry.alert.fingerprint ?? '')}
                 actions={stableActions}
               />
             )}
@@ -114,12 +114,12 @@ export function AlertList(props: AlertListProps) {
                 addedAt={addedAt.get(row.line.entry.alert.fingerprint)}
                 acknowledgement={acknowledgements?.get(row.line.entry.alert.fingerprint)}
                 escalation={escalations?.get(row.line.entry.alert.fingerprint)}
-                mayAcknowledge={mayAcknowledge}
+                isLast={rows[index + 1]?.group !== row.group}
                 actions={stableActions}
               />
             )}
             {row.kind === 'more' && (
-              <div className={classes.more} data-severity={row.group.group.worst}>
+              <div className={`${card.part} ${classes.more}`} data-severity={row.group.group.worst} data-last>
                 <button
                   type="button"
                   onClick={() => onExpandGroup(row.group.group.id)}
@@ -131,16 +131,6 @@ export function AlertList(props: AlertListProps) {
       })}
     </div>
   )
-}
-
-/** Returns the estimated height of a row in pixels. The list uses it until the row has been measured. */
-function estimatedHeight(
-  kind: Row['kind'] | undefined,
-  { isNarrow, isCompact }: { readonly isNarrow: boolean; readonly isCompact: boolean },
-): number {
-  if (kind === 'group') return isNarrow ? 84 : 40
-  if (isNarrow) return 57
-  return isCompact ? 25 : 33
 }
 
 /**

@@ -1,24 +1,26 @@
-// The header of a group. It shows what its alerts share, their number by severity, news of their notifications, and the
-// actions.
+// The header of a group: its name, its alerts by severity, what they share, what needs attention, and the actions.
 
 import { t } from '@lingui/core/macro'
 import { memo } from 'react'
+import type { WireAcknowledgement } from '../../../../features/acknowledgements/schema.ts'
 import { LabelButtons } from '../../../alerts/label-buttons.tsx'
 import type { LabelStyles } from '../../../alerts/label-styles.ts'
-import { OtherLabels } from '../../../alerts/line-labels.tsx'
-import { severities } from '../../../alerts/severity.ts'
+import { LabelTags } from '../../../alerts/line-labels.tsx'
+import { severities, severityText } from '../../../alerts/severity.ts'
+import card from '../../../components/card/card.module.css'
+import { CardLine } from '../../../components/card/card-line.tsx'
 import type { PickLabel } from '../../../components/labels/label-button.tsx'
 import { silenceSearch } from '../../../filter/alert-links.ts'
 import { formatNumber } from '../../../i18n/formats.ts'
 import { severityNames } from '../../../i18n/terms.ts'
 import { NewSilenceLink } from '../../../silences/new-silence-link.tsx'
+import { AcknowledgedBadge } from '../acknowledge/acknowledgement.tsx'
 import type { AlertsView } from '../alerts-view.ts'
 import { isAnswered } from '../view-model/entries.ts'
 import { type DisplayGroup, titleLabels } from '../view-model/grouping.ts'
 import { silenceListSearch } from '../view-model/listed-alerts.ts'
-import columns from './columns.module.css'
-import { DeliveryNews } from './delivery-news.tsx'
-import classes from './group-header.module.css'
+import { type AlertLineActions, SilenceLink } from './alert-line.tsx'
+import { DeliveryProblems } from './delivery-problems.tsx'
 import type { GroupFacts } from './use-group-facts.ts'
 
 export interface GroupActions {
@@ -33,65 +35,79 @@ interface GroupHeaderProps {
   readonly view: AlertsView
   readonly styles: LabelStyles
   readonly mayAcknowledge: boolean
-  readonly actions: GroupActions
+  readonly selected: ReadonlySet<string>
+  /** That of the group's only alert. */
+  readonly acknowledgement: WireAcknowledgement | undefined
+  readonly actions: GroupActions & AlertLineActions
 }
 
-export const GroupHeader = memo(function GroupHeader({
-  group,
-  facts,
-  view,
-  styles,
-  mayAcknowledge,
-  actions,
-}: GroupHeaderProps) {
-  const { title, counts, worst } = group
-  const { sharedLabels, sharedOthers, sharedText } = facts.comparison
-  const labels = titleLabels(title)
-  const { onlyShown } = facts
+export const GroupHeader = memo(function GroupHeader(props: GroupHeaderProps) {
+  const { group, facts, view, styles, selected, acknowledgement, actions } = props
+  const { onlyShown, comparison, texts } = facts
+  const lone = facts.lone?.entry.alert
+  const labels = titleLabels(group.title)
+  const alerts = onlyShown ?? (lone ? [lone] : group.entries.map(({ alert }) => alert))
+  const count = alerts.length + (onlyShown ? 0 : group.more)
+  const isSelected = alerts.length > 0 && alerts.every(({ fingerprint }) => selected.has(fingerprint))
+  const toggle = (isRange: boolean): void => {
+    for (const { fingerprint } of alerts)
+      if (selected.has(fingerprint) === isSelected) actions.toggleSelected(fingerprint, isRange && !!lone)
+  }
   const acknowledge = (): void =>
     onlyShown ? actions.acknowledge(onlyShown.map(({ fingerprint }) => fingerprint)) : actions.acknowledgeGroup(group)
-  const button = mayAcknowledge && facts.isUnacknowledged && onlyShown?.length !== 0 && (
-    <button type="button" onClick={acknowledge}>{t`Acknowledge group`}</button>
-  )
-  const isAwaited = facts.awaited.size > 0
-  const ofButtons = { styles, onPick: actions.pickLabel }
+  const name = [...labels, ...(lone ? comparison.labelsOf(lone).map(({ name, value }) => [name, value]) : [])]
+    .map(([, value]) => value)
+    .join(' ')
+  const shared = comparison.sharedLabels.map(([name, value]) => ({ name, value, short: value, isNameOptional: false }))
+  const search = onlyShown ? silenceSearch(onlyShown) : silenceListSearch(view, group.id)
   return (
     <div
-      className={`${columns.columns} ${classes.header}`}
-      data-severity={worst}
+      className={`${card.part} ${card.first}`}
+      data-severity={group.worst}
       data-answered={group.entries.every(isAnswered)}
+      data-selected={isSelected}
     >
-      <h2 className={classes.title}>
-        <span>
-          {labels.length === 0 && <strong>{t`All alerts`}</strong>}
-          <LabelButtons labels={labels.slice(0, 1)} {...ofButtons} variant="title" />
-        </span>
-        <span>
-          <LabelButtons labels={labels.slice(1)} {...ofButtons} variant="title" />
-          <LabelButtons labels={sharedLabels} {...ofButtons} variant="value" />
-        </span>
-      </h2>
-      <span className={`${columns.text} ${classes.text}`} data-column="text">
-        {sharedText !== '' && <span className={`${columns.summary} ${classes.summary}`}>{sharedText}</span>}
-        <OtherLabels labels={sharedOthers} />
-        <span className={columns.badges}>
-          <DeliveryNews facts={facts} />
+      <CardLine
+        selection={{ label: lone ? t`Select ${name}` : t`Select all of ${name}`, isSelected, toggle }}
+        text={
+          <>
+            {texts.header !== '' && <span>{texts.header}</span>}
+            <LabelTags labels={[...shared, ...comparison.sharedOthers]} styles={styles} />
+          </>
+        }
+        state={
+          <>
+            <DeliveryProblems {...facts} />
+            {acknowledgement && <AcknowledgedBadge {...acknowledgement} />}
+            {props.mayAcknowledge && facts.isAwaited && facts.isUnacknowledged && !group.entries.every(isAnswered) && (
+              <button type="button" onClick={acknowledge}>
+                {lone ? t`Acknowledge` : t`Acknowledge ${count}`}
+              </button>
+            )}
+          </>
+        }
+        actions={
+          lone ? <SilenceLink alert={lone} /> : <NewSilenceLink search={search}>{t`Silence ${count}`}</NewSilenceLink>
+        }
+        onClick={() => lone && actions.toggleOpen(lone.fingerprint)}
+      >
+        <div className={card.name}>
+          <h2 className={card.title}>
+            {labels.length === 0 && <strong>{t`All alerts`}</strong>}
+            <LabelButtons labels={labels} styles={styles} onPick={actions.pickLabel} variant="title" />
+          </h2>
           {severities.map(
             (severity) =>
-              counts[severity] > 0 && (
-                <span key={severity} data-severity={severity} className={classes.severity}>
-                  <span className="figures">{formatNumber(counts[severity])}</span> {severityNames[severity]}
+              group.counts[severity] > 0 && (
+                <span key={severity} data-severity={severity} className={card.pill}>
+                  {lone
+                    ? severityText(lone.labels)
+                    : `${formatNumber(group.counts[severity])} ${severityNames[severity]}`}
                 </span>
               ),
           )}
-        </span>
-      </span>
-      <span className={`${columns.actions} ${classes.actions}`}>
-        {isAwaited ? button : <span className={columns.further}>{button}</span>}
-        <NewSilenceLink
-          search={onlyShown ? silenceSearch(onlyShown) : silenceListSearch(view, group.id)}
-        >{t`Silence group`}</NewSilenceLink>
-      </span>
+        </div>
+      </CardLine>
     </div>
   )
 })

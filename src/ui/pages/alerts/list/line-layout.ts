@@ -8,6 +8,4 @@ export interface LineLayout extends Pick<AlertsView, 'columns' | 'hidden' | 'isC
   readonly styles: LabelStyles
   /** The names of the labels that all alerts on the server share. */
   readonly common: readonly string[]
-  /** Whether the lines need room for *Acknowledge*. */
-  readonly hasAcknowledge: boolean
 }

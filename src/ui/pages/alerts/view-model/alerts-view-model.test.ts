@@ -3,7 +3,7 @@ import type { WireGroup, WireGroups } from '../../../../api/tocsin/schema.ts'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
 import { Matcher } from '../../../../model/matchers/matcher.ts'
 import type { AlertSortOrder } from '../alerts-view.ts'
-import { deliveriesOf } from './deliveries.ts'
+import { failuresOf } from './deliveries.ts'
 import { countStates, filterByState, filterEntries, toEntries, uniqueAlerts } from './entries.ts'
 import { groupAndSort } from './grouping.ts'
 import { toRows } from './rows.ts'
@@ -201,28 +201,23 @@ test.each<AlertSortOrder>(['severity', 'newest'])('by %s, no cut hides all unans
   expect(shown).toHaveLength(9)
 })
 
-const [one, two, three] = ['2026-01-01T12:01:00.000Z', '2026-01-01T12:02:00.000Z', '2026-01-01T12:03:00.000Z']
-const sent = (digestAt?: string, at = one) => [
-  { name: 'slack', index: 0, last: { result: 'sent', at, ...(digestAt && { digestAt }) } as const },
-]
+const attempt = (result: 'sent' | 'failed', index = 0) => ({
+  name: 'slack',
+  index,
+  last: { result, at: '', error: 'no' },
+})
 
-test.each<[string, Partial<WireGroup>, object]>([
-  [
-    'a repeat is due',
-    { integrations: sent(), nextFlush: three, nextNotification: three },
-    { notifiedAt: one, waiting: [] },
-  ],
-  ['another alert is unsent', { integrations: sent(), unsent: ['2'] }, { notifiedAt: one, waiting: [] }],
-  ['it is unsent', { integrations: sent(), unsent: ['1'] }, { notifiedAt: undefined, waiting: ['team'] }],
-  ['its digest has left', { integrations: sent(two), nextNotification: three }, { notifiedAt: two, waiting: [] }],
-  ['a digest waits', { integrations: sent(two), nextNotification: two }, { notifiedAt: undefined, waiting: [] }],
-  [
-    'the last message is from before its start',
-    { integrations: sent(undefined, '2026-01-01T11:00:00.000Z') },
-    { notified: [], waiting: [] },
-  ],
-])('the deliveries of an alert if %s', (_, group, expected) => {
-  expect(deliveriesOf({ sources: entriesOf([alertOf('1')], [groupOf('A', ['1'], group)]) })).toMatchObject(expected)
+test.each<[string, Partial<WireGroup>, readonly string[]]>([
+  ['it was sent', { integrations: [attempt('sent')] }, []],
+  ['two integrations fail', { integrations: [attempt('failed'), attempt('failed', 1)] }, ['team']],
+  ['the member of a rota fails', { integrations: [attempt('failed')], onCall: 'night' }, ['night']],
+  ['it is muted', { integrations: [attempt('failed')], mutedBy: ['weekend'] }, []],
+])('the failing receivers of a group if %s', (_, group, expected) => {
+  const [shown] = groupAndSort(entriesOf([alertOf('1')], [groupOf('A', ['1'], group)]), {
+    groupBy: undefined,
+    order: 'severity',
+  })
+  expect(failuresOf(shown!).map(({ receiver }) => receiver)).toEqual(expected)
 })
 
 const toPager = groupOf('P', ['1'], { labels: { alertname: 'A' }, receiver: 'pager' })

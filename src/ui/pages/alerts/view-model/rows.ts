@@ -30,18 +30,13 @@ export function toRows({ groups }: StableOrder, expanded: Expansion): readonly R
     // The server has not sent all alerts of a large group. It does so when the group is shown in full.
     const hidden = entries.length - count + group.group.more
     return [
-      ...(isLone(group) ? [] : [{ kind: 'group', key: `g ${id}`, group } as const]),
+      { kind: 'group', key: `g ${id}`, group },
       ...entries.slice(0, count).map((line): Row => {
         return { kind: 'alert', key: `a ${line.entry.alert.fingerprint} ${id}`, group, line }
       }),
       ...(hidden === 0 ? [] : [{ kind: 'more', key: `m ${id}`, group, hidden } as const]),
     ]
   })
-}
-
-/** Whether the line of a group's only alert says all that its header would. */
-export function isLone({ group: { title, more, routed }, entries }: StableGroup): boolean {
-  return entries.length + more === 1 && routed.length === 0 && Object.keys(title).join() === 'alertname'
 }
 
 /** Returns how many lines it takes, in any order, to show an unanswered alert of the highest severity that has one. */

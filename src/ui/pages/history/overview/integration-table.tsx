@@ -26,7 +26,7 @@ export function IntegrationTable({ integrations }: Pick<WireHistorySummary, 'int
           <tr key={`${receiver} ${integration}`}>
             <th scope="row">
               <Link to="/history" search={{ receiver: [receiver], show: ['notifications'] }}>
-                {receiver}
+                <strong>{receiver}</strong>
               </Link>{' '}
               <span className="quiet">{integrationLabel(parseIntegrationName(integration))}</span>
             </th>

@@ -9,7 +9,6 @@ import type { SilenceItem } from '../model/silence-item.ts'
 import type { SilenceState } from '../model/silences-view.ts'
 import type { SilenceActions } from '../model/use-silence-actions.ts'
 import { ExtendItems, ExtendMenu } from './extend-menu.tsx'
-import classes from './line-actions.module.css'
 
 interface LineActionsProps {
   readonly item: SilenceItem
@@ -18,11 +17,11 @@ interface LineActionsProps {
 }
 
 export function LineActions({ item, state, actions }: LineActionsProps) {
-  if (!useMaySilence()) return <span className={classes.actions} />
+  if (!useMaySilence()) return null
   const name = item.matchers.join(', ')
   const editText = state === 'expired' ? t`Recreate` : t`Edit`
   return (
-    <span className={classes.actions}>
+    <>
       {state !== 'expired' && (
         <ExtendMenu
           items={[item]}
@@ -45,21 +44,19 @@ export function LineActions({ item, state, actions }: LineActionsProps) {
           onClick={() => void actions.expire([item])}
         >{t`Expire`}</Button>
       )}
-    </span>
+    </>
   )
 }
 
 export function LineActionsMenu({ item, state, actions }: LineActionsProps) {
-  if (!useMaySilence()) return <span className={classes.menu} />
+  if (!useMaySilence()) return null
   return (
-    <span className={classes.menu}>
-      <MenuButton label={t`Actions for ${item.matchers.join(', ')}`} button="⋯" variant="icon">
-        {state !== 'expired' && (
-          <ExtendItems items={[item]} onExtend={(extension) => void actions.extend([item], extension)} />
-        )}
-        <MenuItem href={`#/silences/${item.silence.id}/edit`}>{state === 'expired' ? t`Recreate` : t`Edit`}</MenuItem>
-        {state !== 'expired' && <MenuItem onAction={() => void actions.expire([item])}>{t`Expire`}</MenuItem>}
-      </MenuButton>
-    </span>
+    <MenuButton label={t`Actions for ${item.matchers.join(', ')}`} button="⋯" variant="icon">
+      {state !== 'expired' && (
+        <ExtendItems items={[item]} onExtend={(extension) => void actions.extend([item], extension)} />
+      )}
+      <MenuItem href={`#/silences/${item.silence.id}/edit`}>{state === 'expired' ? t`Recreate` : t`Edit`}</MenuItem>
+      {state !== 'expired' && <MenuItem onAction={() => void actions.expire([item])}>{t`Expire`}</MenuItem>}
+    </MenuButton>
   )
 }

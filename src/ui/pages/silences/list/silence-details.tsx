@@ -1,54 +1,46 @@
-// Shows all fields of a silence, and its actions. Both the list of silences and the page of a single silence use this
-// component.
+// The fields of a silence that its line in the list has no room for. The page of a single silence adds the others.
 
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
-import { Fragment } from 'react'
-import { formatMatchers, type Matcher } from '../../../../model/matchers/matcher.ts'
+import { Fragment, type ReactNode } from 'react'
+import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import { silenceAnnotations } from '../../../../model/silence-annotations.ts'
-import { Button, buttonClass } from '../../../components/button/button.tsx'
+import { buttonClass } from '../../../components/button/button.tsx'
 import { CopyButton } from '../../../components/button/copy-button.tsx'
 import { Fact, FactList } from '../../../components/fact-list/fact-list.tsx'
 import { MatcherChip } from '../../../components/labels/matcher-chip.tsx'
 import { TextWithLinks } from '../../../components/text/safe-link.tsx'
 import { ExactTime } from '../../../components/time/times.tsx'
-import { useMaySilence } from '../../../identity/use-identity.ts'
 import { ScheduleLink } from '../../../silences/schedule-link.tsx'
-import { SilenceComment } from '../../../silences/silence-comment.tsx'
 import { ownAnnotations } from '../../../silences/wire-silence.ts'
 import type { SilenceItem } from '../model/silence-item.ts'
-import type { SilenceState } from '../model/silences-view.ts'
-import type { SilenceActions } from '../model/use-silence-actions.ts'
-import { AlertCount } from './alert-count.tsx'
-import { ExtendMenu } from './extend-menu.tsx'
 import classes from './silence-details.module.css'
 
 interface SilenceDetailsProps {
   readonly item: SilenceItem
-  readonly state: SilenceState
-  readonly count: number
-  readonly actions: SilenceActions
+  readonly hasMatchers: boolean
+  /** Further elements of the type `Fact`. */
+  readonly children?: ReactNode
+  readonly actions?: ReactNode
 }
 
-export function SilenceDetails({ item, state, count, actions }: SilenceDetailsProps) {
+export function SilenceDetails({ item, hasMatchers, children, actions }: SilenceDetailsProps) {
   const { silence, matchers } = item
   const scheduleId = silence.annotations?.[silenceAnnotations.schedule]
-  const maySilence = useMaySilence()
   return (
     <div className={classes.details}>
       <FactList>
-        <Fact name={t`Matchers`}>
-          <MatcherSets sets={[matchers, ...item.alternatives]} />
-        </Fact>
+        {hasMatchers && (
+          <Fact name={t`Matchers`}>
+            <MatcherSets sets={[matchers, ...item.alternatives]} />
+          </Fact>
+        )}
         {item.receivers.length > 0 && (
           <Fact name={t`Only for receivers`}>
             <MatcherSets sets={item.receivers} />
           </Fact>
         )}
-        <Fact name={t`Comment`}>
-          <SilenceComment text={silence.comment} />
-        </Fact>
-        <Fact name={t`Creator`}>{silence.createdBy}</Fact>
+        {children}
         <Fact name={t`Start`}>
           <ExactTime at={silence.startsAt} />
         </Fact>
@@ -58,15 +50,6 @@ export function SilenceDetails({ item, state, count, actions }: SilenceDetailsPr
         <Fact name={t`Updated`}>
           <ExactTime at={silence.updatedAt} />
         </Fact>
-        {state !== 'expired' && (
-          <Fact name={state === 'active' ? t`Silenced` : t`Matching`}>
-            <AlertCount item={item} state={state} count={count} />{' '}
-            <Link
-              to="/alerts"
-              search={{ filter: [formatMatchers(matchers)], silenced: ['true'] }}
-            >{t`Show alerts`}</Link>
-          </Fact>
-        )}
         {scheduleId !== undefined && (
           <Fact name={t`Schedule`}>
             <ScheduleLink id={scheduleId} />
@@ -84,22 +67,7 @@ export function SilenceDetails({ item, state, count, actions }: SilenceDetailsPr
         </Fact>
       </FactList>
       <div className={classes.actions}>
-        {maySilence && state !== 'expired' && (
-          <ExtendMenu
-            items={[item]}
-            label={t`Extend`}
-            variant="primary"
-            onExtend={(extension) => void actions.extend([item], extension)}
-          />
-        )}
-        {maySilence && (
-          <Link className={buttonClass()} to="/silences/$silenceId/edit" params={{ silenceId: silence.id }}>
-            {state === 'expired' ? t`Recreate` : t`Edit`}
-          </Link>
-        )}
-        {maySilence && state !== 'expired' && (
-          <Button onClick={() => void actions.expire([item])}>{t`Expire now`}</Button>
-        )}
+        {actions}
         <Link className={buttonClass('text')} to="/history" search={{ search: [silence.id] }}>{t`History`}</Link>
         <CopyButton
           variant="text"

@@ -1,27 +1,32 @@
-// One line in the list of silences. A click on the matchers shows the details of the silence below the line.
+// One silence in the list, drawn like a single alert. A click shows its alerts and its details below.
 
 import { t } from '@lingui/core/macro'
-import { memo } from 'react'
-import type { Matcher } from '../../../../model/matchers/matcher.ts'
-import { MatcherChip } from '../../../components/labels/matcher-chip.tsx'
-import { moreText } from '../../../i18n/terms.ts'
+import { memo, useMemo } from 'react'
+import type { WireAlert } from '../../../../api/v2/schema.ts'
+import { LabelTags, LineLabels } from '../../../alerts/line-labels.tsx'
+import { AlertSummaryList } from '../../../components/alert-summary-list/alert-summary-list.tsx'
+import card from '../../../components/card/card.module.css'
+import { CardLine } from '../../../components/card/card-line.tsx'
+import { withBreaks } from '../../../components/text/with-breaks.tsx'
+import { alertCountText } from '../../../i18n/terms.ts'
+import { lineMatchers } from '../../../silences/line-matchers.ts'
 import { SilenceComment } from '../../../silences/silence-comment.tsx'
 import type { SilenceItem } from '../model/silence-item.ts'
+import { alertsOf } from '../model/silence-item.ts'
 import type { SilenceState } from '../model/silences-view.ts'
 import type { SilenceActions } from '../model/use-silence-actions.ts'
-import { AlertCount } from './alert-count.tsx'
 import { LineActions, LineActionsMenu } from './line-actions.tsx'
 import { SilenceDetails } from './silence-details.tsx'
-import classes from './silence-line.module.css'
+import classes from './silence-list.module.css'
 import { TimeLeft } from './time-left.tsx'
 
 interface SilenceLineProps {
   readonly item: SilenceItem
-  /** The matchers on the line. The details show all. */
-  readonly shown: readonly Matcher[]
   readonly state: SilenceState
-  /** Number of alerts that the silence suppresses. */
-  readonly count: number
+  readonly alerts: readonly WireAlert[] | undefined
+  /** Whether the silence begins or ends a card. */
+  readonly isFirst: boolean
+  readonly isLast: boolean
   readonly isOpen: boolean
   readonly isSelected: boolean
   readonly isNarrow: boolean
@@ -30,50 +35,68 @@ interface SilenceLineProps {
   readonly onSelect: (id: string) => void
 }
 
+/** A closed line shows this many matchers besides the name and the object. */
+const maxTags = 4
+
 export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
-  const { item, shown, state, count, isOpen, isSelected, isNarrow, actions, onToggle, onSelect } = props
+  const { item, state, isOpen, isSelected, isNarrow, actions, onToggle, onSelect } = props
   const { silence, matchers } = item
-  const hidden = matchers.length - shown.length + [...item.alternatives, ...item.receivers].flat().length
+  const alerts = useMemo(() => alertsOf(item, state, props.alerts ?? []), [item, state, props.alerts])
+  const { name, object, tags } = useMemo(() => lineMatchers(matchers, alerts[0]?.annotations), [matchers, alerts])
+  const total = [matchers, ...item.alternatives, ...item.receivers].flat().length
+  const hasMore = !isOpen && ((tags.length > maxTags && !isNarrow) || total > matchers.length)
+  const count = alerts.length === 0 ? t`no alerts` : alertCountText(alerts.length)
+  const notes = [hasMore && t`${total} matchers`, state !== 'expired' && count]
+  const Actions = isNarrow ? LineActionsMenu : LineActions
+  const toggle = (): void => onToggle(silence.id)
+  const part = { 'data-selected': isSelected, 'data-wraps': isOpen }
   return (
     <>
-      <div className={classes.line} data-open={isOpen}>
-        <input
-          type="checkbox"
-          aria-label={t`Select ${matchers.join(', ')}`}
-          checked={isSelected}
-          onChange={() => onSelect(silence.id)}
-        />
-        <button
-          type="button"
-          className={classes.matchers}
-          data-silence={silence.id}
-          aria-expanded={isOpen}
-          onClick={() => onToggle(silence.id)}
+      <div className={`${card.part} ${card.first} ${props.isFirst ? '' : classes.joined}`} {...part}>
+        <CardLine
+          selection={{ label: t`Select ${matchers.join(', ')}`, isSelected, toggle: () => onSelect(silence.id) }}
+          text={
+            <>
+              <span title={silence.comment}>
+                <SilenceComment text={silence.comment} />
+              </span>
+              <small className="quiet">{silence.createdBy}</small>
+            </>
+          }
+          state={<TimeLeft item={item} />}
+          actions={<Actions item={item} state={state} actions={actions} />}
+          onClick={toggle}
         >
-          {shown.map((matcher, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a silence may have the same matcher twice, and their order never changes
-            <MatcherChip key={index} matcher={matcher} />
-          ))}
-          {hidden > 0 && <span className="quiet">{moreText(hidden)}</span>}
-        </button>
-        <span className={classes.comment} title={silence.comment}>
-          <strong>{silence.createdBy}</strong>
-          {silence.createdBy !== '' && silence.comment !== '' && ': '}
-          <SilenceComment text={silence.comment} />
-        </span>
-        <span className={classes.time}>
-          <TimeLeft item={item} />
-        </span>
-        <span className={classes.count}>
-          <AlertCount item={item} state={state} count={count} />
-        </span>
-        {isNarrow ? (
-          <LineActionsMenu item={item} state={state} actions={actions} />
-        ) : (
-          <LineActions item={item} state={state} actions={actions} />
+          <button
+            type="button"
+            className={`${card.name} ${card.opener}`}
+            data-silence={silence.id}
+            aria-expanded={isOpen}
+            onClick={toggle}
+          >
+            <strong>{name === '' ? t`Any alert` : withBreaks(name)}</strong>
+            <span className="visually-hidden"> {object.map(({ value }) => value).join(' ')}</span>
+          </button>
+        </CardLine>
+      </div>
+      <div className={`${card.part} ${classes.end}`} data-last={props.isLast} {...part}>
+        <CardLine
+          text={<LabelTags labels={isOpen ? tags : tags.slice(0, maxTags)} />}
+          state={null}
+          actions={<small className="quiet">{notes.filter(Boolean).join(' · ')}</small>}
+          onClick={toggle}
+        >
+          <span className={card.name}>
+            {object.length === 0 ? <span className="quiet">{t`anywhere`}</span> : <LineLabels labels={object} />}
+          </span>
+        </CardLine>
+        {isOpen && (
+          <div className={classes.opened}>
+            <AlertSummaryList alerts={alerts} />
+            <SilenceDetails item={item} hasMatchers={item.alternatives.length > 0} />
+          </div>
         )}
       </div>
-      {isOpen && <SilenceDetails item={item} state={state} count={count} actions={actions} />}
     </>
   )
 })

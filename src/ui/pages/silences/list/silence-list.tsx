@@ -1,33 +1,34 @@
 // The list of silences. It renders only the visible lines, so it stays fast with many silences.
 
 import { t } from '@lingui/core/macro'
-import { useMemo, useState } from 'react'
+import { useState } from 'react'
+import type { WireAlert } from '../../../../api/v2/schema.ts'
+import type { Instant } from '../../../../model/time/instant.ts'
+import card from '../../../components/card/card.module.css'
 import { useShortcuts } from '../../../components/shortcuts/use-shortcuts.ts'
-import { lineMatchers } from '../../../silences/line-matchers.ts'
 import { useMediaQuery } from '../../../use-media-query.ts'
 import { useWindowList } from '../../../use-window-list.ts'
 import type { SilenceItem } from '../model/silence-item.ts'
-import type { SilenceState } from '../model/silences-view.ts'
+import { stateAt } from '../model/silence-item.ts'
 import type { SilenceActions } from '../model/use-silence-actions.ts'
 import { SilenceLine } from './silence-line.tsx'
 import classes from './silence-list.module.css'
 
 interface SilenceListProps {
   readonly items: readonly SilenceItem[]
-  readonly state: SilenceState
-  /** Number of alerts that each silence suppresses, by the id of the silence. */
-  readonly alertCounts: ReadonlyMap<string, number>
+  readonly now: Instant
+  /** All alerts on the server. */
+  readonly alerts: readonly WireAlert[] | undefined
   readonly selected: ReadonlySet<string>
   readonly actions: SilenceActions
   readonly onSelect: (id: string) => void
 }
 
 /** The height in pixels of a line without open details. */
-const lineHeight = 49
+const lineHeight = 63
 
-export function SilenceList({ items, state, alertCounts, selected, actions, onSelect }: SilenceListProps) {
+export function SilenceList({ items, now, alerts, selected, actions, onSelect }: SilenceListProps) {
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set())
-  const matchersOnLine = useMemo(() => lineMatchers(items.map(({ matchers }) => matchers)), [items])
   const isNarrow = useMediaQuery('(max-width: 900px)')
   const { list, virtualizer, listProps, rowProps } = useWindowList({
     count: items.length,
@@ -72,11 +73,14 @@ export function SilenceList({ items, state, alertCounts, selected, actions, onSe
 
   return (
     // biome-ignore lint/a11y/useSemanticElements: the lines are positioned by the virtualizer, which needs plain elements
-    <div {...listProps} role="list" aria-label={t`Silences`} className={classes.list}>
+    <div {...listProps} role="list" aria-label={t`Silences`} className={`${classes.list} ${card.ground}`}>
       {virtualizer.getVirtualItems().map(({ index, key, start }) => {
         const item = items[index]
         if (item === undefined) return null
         const { id } = item.silence
+        const [before, state, after] = [-1, 0, 1]
+          .map((offset) => items[index + offset])
+          .map((each) => each && stateAt(each, now))
         return (
           // biome-ignore lint/a11y/useSemanticElements: the virtualizer needs plain elements
           <div
@@ -87,11 +91,13 @@ export function SilenceList({ items, state, alertCounts, selected, actions, onSe
             aria-posinset={index + 1}
             className={classes.row}
           >
+            {state === 'pending' && before !== state && <h2 className={classes.heading}>{t`Planned`}</h2>}
             <SilenceLine
               item={item}
-              shown={matchersOnLine(item.matchers)}
-              state={state}
-              count={alertCounts.get(id) ?? 0}
+              state={stateAt(item, now)}
+              alerts={alerts}
+              isFirst={before !== state}
+              isLast={after !== state}
               isOpen={open.has(id)}
               isSelected={selected.has(id)}
               isNarrow={isNarrow}

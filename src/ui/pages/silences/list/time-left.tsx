@@ -1,4 +1,4 @@
-// Shows the remaining time of a silence as a thin bar and in words.
+// Shows the remaining time of a silence in words.
 
 import { t } from '@lingui/core/macro'
 import { type Duration, minute, second } from '../../../../model/time/instant.ts'
@@ -13,7 +13,6 @@ import { useNow } from '../../../components/time/times.tsx'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'
 import { type SilenceItem, stateAt } from '../model/silence-item.ts'
-import classes from './time-left.module.css'
 
 export function TimeLeft({ item }: { readonly item: SilenceItem }) {
   const zone = useObservable(useServices().settings.timeZone)
@@ -21,23 +20,12 @@ export function TimeLeft({ item }: { readonly item: SilenceItem }) {
   const now = Math.max(useNow(), Date.parse(item.silence.updatedAt))
   const { startsAt, endsAt } = item
   const state = stateAt(item, now)
-  const share = state === 'active' ? (endsAt - now) / Math.max(1, endsAt - startsAt) : state === 'pending' ? 1 : 0
+  const start = `${formatWeekday(startsAt, zone)} ${formatShortTime(startsAt, now, zone)}`
   return (
-    <span className={classes.time} title={t`${formatExactTime(startsAt, zone)} to ${formatExactTime(endsAt, zone)}`}>
-      <span className="figures">
-        {state === 'active' && t`${formatRemaining(endsAt - now)} left`}
-        {state === 'pending' && t`starts in ${formatRemaining(startsAt - now)}`}
-        {state === 'expired' && t`expired ${formatAge(now - endsAt)} ago`}
-      </span>
-      {state === 'pending' && (
-        <span className={classes.period}>
-          {formatWeekday(startsAt, zone)}{' '}
-          {t`${formatShortTime(startsAt, now, zone)}, for ${formatDuration(endsAt - startsAt)}`}
-        </span>
-      )}
-      <span className={classes.track} aria-hidden="true">
-        <span className={classes.bar} data-state={state} style={{ width: `${Math.round(share * 100)}%` }} />
-      </span>
+    <span className="figures" title={t`${formatExactTime(startsAt, zone)} to ${formatExactTime(endsAt, zone)}`}>
+      {state === 'active' && t`${formatRemaining(endsAt - now)} left`}
+      {state === 'pending' && t`${start}, for ${formatDuration(endsAt - startsAt)}`}
+      {state === 'expired' && t`expired ${formatAge(now - endsAt)} ago`}
     </span>
   )
 }

@@ -39,19 +39,18 @@ const query: SilenceQuery = {
   state: 'active',
   order: 'ending',
   now,
-  alertCounts: new Map([['a', 3]]),
+  alerts: [{ labels: {}, status: { silencedBy: ['a'] } }] as never, // the function reads no other fields
 }
 
 describe('findSilences', () => {
   test.each<[string, Partial<SilenceQuery>, readonly string[]]>([
-    ['active', {}, ['b', 'a']],
-    ['pending', { state: 'pending' }, ['c']],
+    ['active ones, and then planned ones', {}, ['b', 'a', 'c']],
     ['expired, from the instant of the end on', { state: 'expired' }, ['d']],
-    ['newest change first', { order: 'newest' }, ['b', 'a']],
-    ['most alerts first', { order: 'mutes' }, ['a', 'b']],
+    ['newest change first', { order: 'newest' }, ['b', 'a', 'c']],
+    ['most alerts first', { order: 'mutes' }, ['a', 'b', 'c']],
     ['by creator', { creator: 'bob' }, ['b']],
-    ['a matcher with a space in its value', { search: 'team="data base"' }, ['b', 'a']],
-    ['a word of the comment, in any case', { search: 'KERNEL', state: 'pending' }, ['c']],
+    ['a matcher with a space in its value', { search: 'team="data base"' }, ['b', 'a', 'c']],
+    ['a word of the comment, in any case', { search: 'KERNEL' }, ['c']],
     ['an annotation', { search: 'ops-1', state: 'expired' }, ['d']],
     ['requires all terms', { search: 'disks nowhere' }, []],
   ])('%s', (_name, change, ids) => {
@@ -59,8 +58,8 @@ describe('findSilences', () => {
   })
 
   test('counts the matching silences of each state', () => {
-    expect(findSilences(all, query).counts).toEqual({ active: 2, pending: 1, expired: 1 })
-    expect(findSilences(all, { ...query, creator: 'bob' }).counts).toEqual({ active: 1, pending: 0, expired: 0 })
+    expect(findSilences(all, query).counts).toEqual({ active: 3, expired: 1 })
+    expect(findSilences(all, { ...query, creator: 'bob' }).counts).toEqual({ active: 1, expired: 0 })
   })
 })
 

@@ -4,8 +4,9 @@
 import type { WireAlert, WireSilence } from '../../../../api/v2/schema.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
+import { matchesAll } from '../../../filter/labels.ts'
 import { fromWireMatcher } from '../../../silences/wire-silence.ts'
-import type { SilenceOrder, SilenceState } from './silences-view.ts'
+import type { ListedState, SilenceOrder, SilenceState } from './silences-view.ts'
 
 export interface SilenceItem {
   readonly silence: WireSilence
@@ -61,6 +62,30 @@ export function stateAt({ startsAt, endsAt }: Pick<SilenceItem, 'startsAt' | 'en
   return now < startsAt ? 'pending' : 'active'
 }
 
+const indexes = new WeakMap<readonly WireAlert[], ReadonlyMap<string, readonly WireAlert[]>>()
+
+/** Reads each response once, however many lines ask. */
+function alertsBySilence(all: readonly WireAlert[]): ReadonlyMap<string, readonly WireAlert[]> {
+  const known = indexes.get(all)
+  if (known !== undefined) return known
+  const index = new Map<string, WireAlert[]>()
+  for (const alert of all) {
+    for (const id of alert.status.silencedBy) {
+      const own = index.get(id) ?? []
+      own.push(alert)
+      index.set(id, own)
+    }
+  }
+  indexes.set(all, index)
+  return index
+}
+
+/** Returns the alerts that an active silence suppresses, or that a pending one matches. */
+export function alertsOf(item: SilenceItem, state: SilenceState, all: readonly WireAlert[]): readonly WireAlert[] {
+  if (state !== 'pending') return alertsBySilence(all).get(item.silence.id) ?? []
+  return all.filter(({ labels }) => [item.matchers, ...item.alternatives].some((set) => matchesAll(set, labels)))
+}
+
 /** Returns the next time at which a silence starts or ends, or undefined when there is none. */
 export function nextStateChange(items: readonly SilenceItem[], now: Instant): Instant | undefined {
   let next = Number.POSITIVE_INFINITY
@@ -75,34 +100,37 @@ export interface SilenceQuery {
   readonly search: string
   /** The exact name of the creator. '' selects all creators. */
   readonly creator: string
-  readonly state: SilenceState
+  readonly state: ListedState
   readonly order: SilenceOrder
   readonly now: Instant
-  /** Number of alerts that each silence suppresses now, by the id of the silence. */
-  readonly alertCounts: ReadonlyMap<string, number>
+  /** Returns the version of a silence by which it is sorted, such as the one before it was extended. */
+  readonly sortedAs?: (item: SilenceItem) => SilenceItem
   /** A search also finds a silence by the labels of the alerts that it suppresses. */
   readonly alerts?: readonly WireAlert[] | undefined
 }
 
 export interface FoundSilences {
-  /** The silences that match the query, sorted by its `order`. */
+  /** The silences that match the query, sorted by its `order`. The pending ones come last. */
   readonly items: readonly SilenceItem[]
   /** Number of silences that match the search and the creator, by state. */
-  readonly counts: Readonly<Record<SilenceState, number>>
+  readonly counts: Readonly<Record<ListedState, number>>
 }
 
 export function findSilences(all: readonly SilenceItem[], query: SilenceQuery): FoundSilences {
   const tests = searchTerms(query.search).map((term) => testFor(term, query.alerts ?? []))
-  const counts = { active: 0, pending: 0, expired: 0 }
+  const counts = { active: 0, expired: 0 }
   const items: SilenceItem[] = []
   for (const item of all) {
     if (query.creator !== '' && item.silence.createdBy !== query.creator) continue
     if (!tests.every((test) => test(item))) continue
-    const state = stateAt(item, query.now)
+    const state = stateAt(item, query.now) === 'expired' ? 'expired' : 'active'
     counts[state]++
     if (state === query.state) items.push(item)
   }
-  return { items: items.sort(comparatorFor(query)), counts }
+  const { sortedAs = (item) => item, now } = query
+  const compare = comparatorFor(query)
+  const isPlanned = (item: SilenceItem): number => Number(stateAt(item, now) === 'pending')
+  return { items: items.sort((a, b) => isPlanned(a) - isPlanned(b) || compare(sortedAs(a), sortedAs(b))), counts }
 }
 
 /** A term is a part of a text that the silence shows, or a value or a label that it covers. */
@@ -133,18 +161,19 @@ export function searchTerms(search: string): readonly string[] {
   return search.replace(/^\s*\{(.*)\}\s*$/, '$1').match(/(?:"(?:[^"\\]|\\.)*"|[^\s,])+/g) ?? []
 }
 
-function comparatorFor({ order, state, alertCounts }: SilenceQuery): (a: SilenceItem, b: SilenceItem) => number {
+function comparatorFor({ order, state, alerts = [], now }: SilenceQuery): (a: SilenceItem, b: SilenceItem) => number {
   const byNextChange = (a: SilenceItem, b: SilenceItem): number => {
-    if (state === 'pending') return a.startsAt - b.startsAt
+    if (a.startsAt > now && b.startsAt > now) return a.startsAt - b.startsAt
     return state === 'expired' ? b.endsAt - a.endsAt : a.endsAt - b.endsAt
   }
+  const countOf = (item: SilenceItem): number => alertsOf(item, 'active', alerts).length
   switch (order) {
     case 'ending':
       return byNextChange
     case 'newest':
       return (a, b) => Date.parse(b.silence.updatedAt) - Date.parse(a.silence.updatedAt)
     case 'mutes':
-      return (a, b) => (alertCounts.get(b.silence.id) ?? 0) - (alertCounts.get(a.silence.id) ?? 0) || byNextChange(a, b)
+      return (a, b) => countOf(b) - countOf(a) || byNextChange(a, b)
     case 'creator':
       return (a, b) => a.silence.createdBy.localeCompare(b.silence.createdBy) || byNextChange(a, b)
     default:

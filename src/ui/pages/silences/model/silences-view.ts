@@ -5,8 +5,11 @@
 import { parseFilters } from '../../../filter/chip.ts'
 import type { SearchParams } from '../../../url-search.ts'
 
-export const silenceStates = ['active', 'pending', 'expired'] as const
-export type SilenceState = (typeof silenceStates)[number]
+export type SilenceState = 'active' | 'pending' | 'expired'
+
+/** The page has two lists. `active` has the pending silences too, so that a planned one stays in sight. */
+export const listedStates = ['active', 'expired'] as const
+export type ListedState = (typeof listedStates)[number]
 
 /**
  * `ending` sorts silences by their next start or end. Expired silences are sorted by their end, the latest first.
@@ -16,7 +19,7 @@ export const silenceOrders = ['ending', 'newest', 'mutes', 'creator'] as const
 export type SilenceOrder = (typeof silenceOrders)[number]
 
 export interface SilencesView {
-  readonly state: SilenceState
+  readonly state: ListedState
   readonly search: string
   /** The exact name of the creator. '' selects all creators. */
   readonly creator: string
@@ -27,7 +30,7 @@ export function readSilencesView(params: SearchParams): SilencesView {
   const last = (name: string): string => params[name]?.at(-1) ?? ''
   const filters = parseFilters(params.filter ?? []).map(({ text }) => text)
   return {
-    state: silenceStates.find((state) => state === last('state')) ?? 'active',
+    state: listedStates.find((state) => state === last('state')) ?? 'active',
     search: [last('search'), ...filters].filter((text) => text !== '').join(' '),
     creator: last('creator'),
     order: silenceOrders.find((order) => order === last('order')) ?? 'ending',

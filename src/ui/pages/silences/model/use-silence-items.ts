@@ -1,10 +1,8 @@
-// Hooks for the pages that show silences. They return the silences, the current time, and the number of alerts that
-// each silence suppresses.
+// Hooks for the pages that show silences. They return the silences and the current time.
 
 import { useEffect, useMemo, useState } from 'react'
-import type { WireAlert } from '../../../../api/v2/schema.ts'
 import { hour, type Instant } from '../../../../model/time/instant.ts'
-import { useAllGroups, useSilences } from '../../../api/queries.ts'
+import { useSilences } from '../../../api/queries.ts'
 import { useServices } from '../../../services.tsx'
 import { nextStateChange, type SilenceItem, toSilenceItem } from './silence-item.ts'
 
@@ -28,16 +26,4 @@ export function useStateTime(items: readonly SilenceItem[] | undefined): Instant
     return clock.after(delay, () => setChanges((changes) => changes + 1))
   }, [clock, next])
   return now
-}
-
-/** Returns the number of alerts that each silence suppresses now, by the id of the silence. */
-export function useAlertCounts(): ReadonlyMap<string, number> {
-  const { data } = useAllGroups()
-  return useMemo(() => countBySilence(data?.alerts ?? []), [data])
-}
-
-function countBySilence(alerts: readonly WireAlert[]): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>()
-  for (const { status } of alerts) for (const id of status.silencedBy) counts.set(id, (counts.get(id) ?? 0) + 1)
-  return counts
 }

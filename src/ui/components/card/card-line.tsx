@@ -1,0 +1,48 @@
+// One line of a card in the list of alerts or of silences. All lines have the same columns.
+
+import type { ReactNode } from 'react'
+import classes from './card.module.css'
+
+interface CardLineProps {
+  /** Without it, the line has no checkbox. */
+  readonly selection?: { readonly label: string; readonly isSelected: boolean; toggle(isRange: boolean): void } | false
+  /** The left column. It needs the class `name`. */
+  readonly children: ReactNode
+  readonly text: ReactNode
+  readonly state: ReactNode
+  readonly actions?: ReactNode
+  /** Called for a click beside the controls of the line. The keyboard needs a button in `children` for the same. */
+  readonly onClick: () => void
+}
+
+export function CardLine({ selection, children, text, state, actions, onClick }: CardLineProps) {
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the line is only a larger target for the pointer
+    // biome-ignore lint/a11y/noStaticElementInteractions: as above
+    <div className={classes.line} onClick={({ target }) => isBesideControls(target) && onClick()}>
+      {selection ? (
+        <label className={classes.checkbox}>
+          <input
+            type="checkbox"
+            checked={selection.isSelected}
+            aria-label={selection.label}
+            onChange={(event) => selection.toggle((event.nativeEvent as MouseEvent).shiftKey)}
+          />
+        </label>
+      ) : (
+        <span />
+      )}
+      {children}
+      <span className={classes.text} data-column="text">
+        {text}
+      </span>
+      <span className={classes.state}>{state}</span>
+      <span className={classes.actions}>{actions}</span>
+    </div>
+  )
+}
+
+/** React also passes on the clicks in a menu of the line, although that is elsewhere in the document. */
+function isBesideControls(target: EventTarget): boolean {
+  return target instanceof Element && !target.closest('button, a, label') && !!target.closest(`.${classes.line}`)
+}

@@ -7,6 +7,7 @@ import { LabelButtons } from '../../../alerts/label-buttons.tsx'
 import type { LabelStyles } from '../../../alerts/label-styles.ts'
 import { LabelTags } from '../../../alerts/line-labels.tsx'
 import { severities, severityText } from '../../../alerts/severity.ts'
+import { WebhookHint } from '../../../alerts/webhook-hint.tsx'
 import card from '../../../components/card/card.module.css'
 import { CardLine } from '../../../components/card/card-line.tsx'
 import type { PickLabel } from '../../../components/labels/label-button.tsx'
@@ -19,6 +20,7 @@ import type { AlertsView } from '../alerts-view.ts'
 import { isAnswered } from '../view-model/entries.ts'
 import { type DisplayGroup, titleLabels } from '../view-model/grouping.ts'
 import { silenceListSearch } from '../view-model/listed-alerts.ts'
+import classes from './alert-line.module.css'
 import { type AlertLineActions, SilenceLink } from './alert-line.tsx'
 import { DeliveryProblems } from './delivery-problems.tsx'
 import type { GroupFacts } from './use-group-facts.ts'
@@ -108,6 +110,9 @@ export const GroupHeader = memo(function GroupHeader(props: GroupHeaderProps) {
           )}
         </div>
       </CardLine>
+      <div className={classes.hint}>
+        <WebhookHint error={facts.failures[0]?.error} />
+      </div>
     </div>
   )
 })

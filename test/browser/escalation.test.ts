@@ -24,7 +24,7 @@ test('the steps go on after a member is killed, until the link of a mail is used
   await using opened = new AsyncDisposableStack()
   const browser = await openBrowser()
   opened.defer(() => browser.close())
-  const steps = { second: 2, third: 7, lead: 36 }
+  const steps = { second: 2, third: 7, lead: 44 }
   const config = {
     global: { smtp_smarthost: smtp.smarthost, smtp_from: 'tocsin@example.org', smtp_require_tls: false },
     route: {
@@ -42,7 +42,8 @@ test('the steps go on after a member is killed, until the link of a mail is used
   const members = await Promise.all(
     ports.map(async (port) => {
       const peers = ports.map((each) => `--cluster.peer=127.0.0.1:${each}`)
-      const flags = [`--cluster.listen-address=127.0.0.1:${port}`, '--cluster.peer-timeout=2s', ...peers]
+      // A mail that takes longer than the peer timeout is also sent by the next member.
+      const flags = [`--cluster.listen-address=127.0.0.1:${port}`, '--cluster.peer-timeout=5s', ...peers]
       // The link then says which member has sent a mail.
       flags.push(`--web.external-url=http://router.example:${port}`)
       return opened.use(await startRouter('tocsin', { configFile, directory: `${scratch.path}/${port}`, flags }))
@@ -90,7 +91,7 @@ test('the steps go on after a member is killed, until the link of a mail is used
   await page.getByText('acknowledged by third').waitFor()
   await list.page.getByText('acknowledged by third').first().waitFor()
   expect(await accessibilityFaults(page)).toEqual([])
-  await sleep(lastStepAt + 6000 - Date.now())
+  await sleep(lastStepAt + 12_000 - Date.now())
   expect(recipients()).toEqual(['on-call', 'second', 'third'])
 
   await other?.post('/api/v2/alerts', [{ ...alert, endsAt: new Date().toISOString() }])

@@ -55,7 +55,8 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}' }] }]
     createdBy: 'test',
     comment: 'test',
   })
-  await expect.poll(() => second.get('/api/v2/silences')).toHaveLength(1)
+  // A member that has not read the silence when the engine dies would rightly notify.
+  for (const router of routers) await expect.poll(() => router.get('/api/v2/silences')).toHaveLength(1)
 
   redis.process.signal('SIGKILL')
   await expect.poll(() => second.metric('tocsin_cluster_degraded')).toBe(1)

@@ -22,7 +22,7 @@ const tests = [...files.values()].flatMap(({ tests }) => tests)
 const passed = tests.filter(({ status }) => status === 'passed')
 const skipped = tests.filter(({ status }) => status !== 'passed' && status !== 'failed')
 const failures = [
-  ...tests.filter(({ status }) => status === 'failed').map(({ name }) => name),
+  ...tests.filter(({ status }) => status === 'failed').map(({ name, error }) => `${name}\n    ${error}`),
   ...skipped.filter(({ file }) => !(file in allowedSkips)).map(({ name }) => `${name}: skipped`),
   ...[...files].filter(([, { isBroken }]) => isBroken).map(([file]) => `${file}: did not load, or a hook threw`),
   ...testFiles().flatMap((file) => (files.has(file) ? [] : `${file}: no part has run it`)),
@@ -42,7 +42,7 @@ printList(
 )
 printList(
   'Passed only in a retry',
-  passed.filter(({ hasErrors }) => hasErrors).map(({ name }) => name),
+  passed.filter(({ error }) => error !== undefined).map(({ name }) => name),
 )
 printList(
   'Skipped with a reason',
@@ -79,7 +79,7 @@ function readFiles() {
       const known = merged.tests[index]?.status
       if (known === 'failed' || (known === 'passed' && status !== 'failed')) continue
       // Vitest keeps the errors of the attempts before the one that has passed.
-      merged.tests[index] = { file, name: `${file}: ${fullName}`, status, hasErrors: failureMessages.length > 0 }
+      merged.tests[index] = { file, name: `${file}: ${fullName}`, status, error: failureMessages[0]?.split('\n')[0] }
     }
   }
   return files

@@ -51,14 +51,17 @@ test('it has the time of each part, and of each file in all parts', async () => 
   expect(stdout).toContain('Slowest files:\n   1:02  test/a.test.ts\n')
 })
 
-test('it names a test that the real Vitest has retried', async () => {
+test('it names a test that the real Vitest has retried, and the error of one that has failed', async () => {
   await using scratch = await scratchDirectory()
   await scratch.write(
     'a.test.mjs',
-    "let runs = 0; test('flaky', () => expect(++runs).toBe(2)); test('steady', () => expect(runs).toBe(2))",
+    `let runs = 0; test('flaky', () => expect(++runs).toBe(2)); test('steady', () => expect(runs).toBe(2))
+    test('broken', () => expect(runs).toBe(3))`,
   )
   const vitest = [process.execPath, join(project, 'node_modules/vitest/vitest.mjs'), 'run', '--globals', '--retry=1']
   await run([...vitest, '--reporter=json', '--outputFile=browser.json'], { cwd: scratch.path })
   await scratch.write('parts', 'browser 0 0 1\n')
-  expect((await summarize(scratch)).stdout).toContain('Passed only in a retry:\n  a.test.mjs: flaky\n\n')
+  const { stdout } = await summarize(scratch)
+  expect(stdout).toContain('Passed only in a retry:\n  a.test.mjs: flaky\n\n')
+  expect(stdout).toContain('Failed:\n  a.test.mjs: broken\n    AssertionError: expected 2 to be 3')
 })

@@ -137,8 +137,8 @@ class Dictionary<T> {
 }
 
 /**
- * Decodes one stored segment. If a part is missing or has the wrong type, the constructor throws, or `segment` is
- * undefined.
+ * Decodes one stored segment. The constructor throws if one of the segment's lists is missing. `segment` is undefined
+ * if a value in them is invalid, such as an alert's time.
  */
 class SegmentDecoder {
   readonly segment: Segment<Alert> | undefined

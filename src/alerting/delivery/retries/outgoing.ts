@@ -99,8 +99,9 @@ export class Outgoing {
   }
 
   /**
-   * Returns a promise if `refresh` or `isNeedless` cannot answer yet.
-   * @param isFailing whether the last attempt has failed
+   * Returns a promise to await before `refresh` and `isNeedless`, if they will read the current state of the alerts,
+   * and that is not available yet.
+   * @param isFailing whether the last attempt has failed. A retry on a route with `escalate` reads that state too
    */
   prepare(isFailing: boolean): Promise<unknown> | undefined {
     const readsAlerts = this.#followsAlerts || this.#isEscalatingRetry(isFailing)

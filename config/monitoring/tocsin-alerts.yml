@@ -55,7 +55,7 @@ groups:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Requests to Kubernetes fail, so changes of AlertmanagerConfig resources are missed{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
           description: Check the API server, and the rights of the service account.
       - alert: TocsinNotificationsFailing
-        expr: sum by (job, instance, integration) (rate(alertmanager_notifications_failed_total[10m])) / sum by (job, instance, integration) (rate(alertmanager_notifications_total[10m])) > 0.01 and on (job, instance) tocsin_problem{rule="TocsinNotificationsFailing"} == 1
+        expr: sum by (job, instance, integration) (rate(alertmanager_notifications_failed_total[10m])) > 0 and on (job, instance) tocsin_problem{rule="TocsinNotificationsFailing"} == 1
         for: 5m
         labels:
           severity: critical
@@ -66,7 +66,7 @@ groups:
         expr: tocsin_dead_letters > 0
         for: 5m
         labels:
-          severity: critical
+          severity: warning
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Notifications were not delivered, and are kept as dead letters{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
           description: '`tocsin dead-letter` lists them. Correct the cause, and send them again or discard them.'
@@ -110,7 +110,7 @@ groups:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Damaged data was quarantined{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
           description: Check that no silence is missing. The damaged file is still in `--storage.path`.
       - alert: TocsinClusterDegraded
-        expr: tocsin_problem{rule="TocsinClusterDegraded"} == 1
+        expr: tocsin_problem{rule="TocsinClusterDegraded"} == 1 unless on (job, instance) tocsin_engine_up == 0
         for: 10m
         labels:
           severity: critical

@@ -69,10 +69,11 @@ export const conditions = {
     summary: 'Notifications fail',
     advice: 'Correct the error that the Status tab shows for the receiver.',
     for: '5m',
-    expr: 'sum by (job, instance, integration) (rate(alertmanager_notifications_failed_total[10m])) / sum by (job, instance, integration) (rate(alertmanager_notifications_total[10m])) > 0.01 and on (job, instance) tocsin_problem{rule="TocsinNotificationsFailing"} == 1',
+    expr: 'sum by (job, instance, integration) (rate(alertmanager_notifications_failed_total[10m])) > 0 and on (job, instance) tocsin_problem{rule="TocsinNotificationsFailing"} == 1',
   },
+  // The failure behind a dead letter pages as TocsinNotificationsFailing.
   TocsinDeadLetters: {
-    severity: 'critical',
+    severity: 'warning',
     summary: 'Notifications were not delivered, and are kept as dead letters',
     advice: '`tocsin dead-letter` lists them. Correct the cause, and send them again or discard them.',
     for: '5m',
@@ -111,11 +112,13 @@ export const conditions = {
     advice: 'Check that no silence is missing. The damaged file is still in `--storage.path`.',
     expr: 'tocsin_storage_quarantined_total > 0',
   },
+  // If the engine is the cause, TocsinEngineDown pages instead.
   TocsinClusterDegraded: {
     severity: 'critical',
     summary: 'Instances do not reach each other, so notifications may be sent more than once',
     advice: 'Check that all instances run, their `--cluster.peer` flags, and that port 9094 is open for TCP and UDP.',
     for: '10m',
+    expr: 'tocsin_problem{rule="TocsinClusterDegraded"} == 1 unless on (job, instance) tocsin_engine_up == 0',
   },
   TocsinEngineDown: {
     severity: 'critical',

@@ -45,6 +45,8 @@ interface IntegrationTraits<C, G> {
   service?(config: C): readonly unknown[]
   /** How many attempts may run at once at one service, if not `defaultLimit`. */
   readonly maxAtOnce?: number
+  /** Whether it sends the alerts as JSON for a program, and has no default texts for people. */
+  readonly sendsRawAlerts?: boolean
   /** Returns the server to which an entry submits its mails. */
   mailServer?(input: MailServerInput<C>): MailServer | undefined
   /** Returns the HTTP client options of an entry, if they are not just its `http_config`. */

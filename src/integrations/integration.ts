@@ -228,9 +228,16 @@ async function accessToken(
   })
 }
 
+/** A notice is always readable. In Alertmanager's style, a shift's reminder would be `[FIRING:1] ShiftBeginning`. */
+function styleOf<C extends EntryConfig, G, M>(bound: Bound<C, G, M>, delivery: Delivery): MessageStyle | undefined {
+  const { style = delivery.style } = bound.entry
+  const isNotice = delivery.notification.path.kind === 'notice'
+  return isNotice && !bound.definition.sendsRawAlerts ? { isReadable: true, zone: style?.zone } : style
+}
+
 /** If a service refuses a message in the readable style, for example for its markup, sends a short one instead. */
 async function sendOrShorten<C extends EntryConfig, G, M>(bound: Bound<C, G, M>, call: Call): Promise<AttemptResult> {
-  const { style = call.delivery.style } = bound.entry
+  const style = styleOf(bound, call.delivery)
   if (!style?.isReadable) return makeAttempt(bound, { ...call, style })
   let status = 0
   const result = await makeAttempt(bound, { ...call, style, onStatus: (answered) => (status = answered) })

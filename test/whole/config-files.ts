@@ -106,11 +106,20 @@ function receiverOf({ name, integrations, fallback, limit, sendAcknowledged }: R
 function integrationOf(receiver: string, { kind, sendResolved, maxAlerts }: Integration): object {
   const url = `http://receiver.test/${receiver}/${kind}`
   const webhook = { url, ...(maxAlerts && { max_alerts: maxAlerts }) }
+  // The default texts of a resolution do not say that it goes to a step, which the oracle must know.
+  const step = '{{ with .CommonAnnotations.tocsin_escalated_from }}ESCALATED from {{ . }}{{ end }}'
   const email = {
     ...{ to: `${receiver}@receiver.test`, from: `${receiver}@tocsin.test`, smarthost: 'receiver.test:25' },
     threading: { enabled: true, thread_by_date: 'none' },
+    headers: { 'X-Step': step },
   }
-  const own = { webhook, webhook2: webhook, email, slack: { api_url: url }, pagerduty: { url, routing_key: 'key' } }
+  const own = {
+    webhook,
+    webhook2: webhook,
+    email,
+    slack: { api_url: url, footer: step },
+    pagerduty: { url, routing_key: 'key' },
+  }
   return { ...own[kind], send_resolved: sendResolved }
 }
 

@@ -7,6 +7,9 @@ type Content = Pick<Message, 'key' | 'isFiring' | 'firing' | 'resolved' | 'isCut
 
 const alertNames = [...Object.keys(teams), 'AlertAcknowledged', 'SilenceExpiring']
 
+/** The title of a notice about an acknowledgement, which has the readable style. */
+const isAcknowledgement = /^(?:\[FALLBACK\] )?on-call acknowledged/
+
 export function readMessage(endpoint: string, raw: string): Omit<Message, 'at' | 'member' | 'endpoint' | 'answer'> {
   const kind = endpoint.slice(endpoint.indexOf('/') + 1)
   const text = kind === 'email' ? raw.replaceAll('=\r\n', '').replaceAll('=3D', '=') : raw
@@ -55,15 +58,14 @@ function namesOf(alerts: readonly WireAlert[] | null): readonly string[] {
 
 /** A chat has no incidents, so only the titles of a group's own messages identify anything. */
 function readTitle(text: string): Content {
-  const { title } = JSON.parse(text).attachments[0]
+  const { title, footer: step } = JSON.parse(text).attachments[0]
+  if (isAcknowledgement.test(title)) return { key: '', isFiring: true, firing: [], resolved: [] }
   const isFiring = title.includes('[FIRING')
   const [firing = '', resolved = ''] =
     isFiring || title.includes('TocsinDigest') ? title.split('resolved:') : ['', title]
-  const namesIn = (part: string) =>
-    title.includes('] AlertAcknowledged') ? [] : alertNames.filter((name) => new RegExp(`${name} +[(]`).test(part))
-  const isOwn = !/TocsinDigest|AlertAcknowledged/.test(title)
-  // A reload may change the wait of a step that has paged, and a later wait has not been cut short by a person.
-  const key = isOwn ? title.replace(/\[(FIRING:\d+|RESOLVED)\]/, '').replace(/ (after|by) [\w-]+/, '') : ''
+  const namesIn = (part: string) => alertNames.filter((name) => new RegExp(`${name} +[(]`).test(part))
+  const state = /(\[ESCALATED .*?\] )?\[(FIRING:\d+|RESOLVED)\]/
+  const key = title.includes('TocsinDigest') ? '' : title.replace(state, step && `[${step}] `)
   return { key, isFiring, firing: isFiring ? namesIn(firing) : [], resolved: namesIn(resolved) }
 }
 
@@ -78,5 +80,7 @@ function readMail(text: string): Content {
     return (own.length > 0 ? own : [heading]).filter((name) => alertNames.includes(name))
   }
   const key = /^In-Reply-To: (.*)/m.exec(text)?.[1] ?? ''
+  if (isAcknowledgement.test(/^Subject: (.*)/m.exec(text)?.[1] ?? ''))
+    return { key, isFiring: true, firing: ['AlertAcknowledged'], resolved: [] }
   return { key, isFiring: firing !== undefined, firing: namesIn(firing), resolved: namesIn(resolved) }
 }

@@ -19,6 +19,7 @@ export const incidentio = defineIntegration({
   key: 'incidentio_configs',
   config: incidentioConfig,
   service: (config) => [config.url, config.urlFile, config.alertSourceToken, config.alertSourceTokenFile],
+  sendsRawAlerts: true,
   inherit: withTokenAuthorization,
   ...overHttp({
     name: 'incident.io',

@@ -19,6 +19,7 @@ export const webhook = defineIntegration({
   key: 'webhook_configs',
   config: webhookConfig,
   service: (config) => [config.url, config.urlFile],
+  sendsRawAlerts: true,
   compose: webhookRequest,
   send,
 })

@@ -80,7 +80,7 @@ export interface Outline extends Details, Pick<Naming, 'subject' | 'groupRest'> 
   readonly changing: string | undefined
   /** `1 new (critical), 2 still firing`. '' for a notice. */
   readonly counts: string
-  /** The highest severity of a firing alert. */
+  /** The highest severity of a firing alert. `info` for a notice. */
   readonly severity: Severity | undefined
   readonly hasOneSeverity: boolean
   /** How many of its texts stand before the alerts. The others are such as `impact: none`. */
@@ -164,7 +164,7 @@ export function outlineOf(source: OutlineSource): Outline {
     changing: isOfGroup ? naming.changing : undefined,
     groupRest: naming.groupRest.filter((pair) => !isSaid(pair)),
     counts: sections.map((section) => countOf(section, section === worst)).join(', '),
-    severity: worst && levelOf(rankOf(worst)),
+    severity: kind === 'notice' ? 'info' : worst && levelOf(rankOf(worst)),
     hasOneSeverity: alerts.every(({ labels }) => labels.get('severity') === first?.labels.get('severity')),
     texts,
     sentenceCount: texts.length && sentencesOf(annotations).length,

@@ -30,12 +30,12 @@ export const commonAnnotations = `{{ (.CommonAnnotations.Remove (stringSlice "${
 
 /**
  * Prints `from on-call after 15m` or `from on-call by day-shift` between two texts if the notification is an
- * escalation, and otherwise nothing.
+ * escalation with a firing alert, and otherwise nothing.
  */
 export function escalated(before: string, after: string): string {
   const cause = `{{ with .${escalationAnnotations.by} }} by {{ . }}{{ else }}{{ with .${escalationAnnotations.after} }} after {{ . }}{{ end }}{{ end }}`
   const text = `${before}from {{ .${escalationAnnotations.from} }}${cause}${after}`
-  return `{{ with .CommonAnnotations }}{{ if .${escalationAnnotations.from} }}${text}{{ end }}{{ end }}`
+  return `{{ with .CommonAnnotations }}{{ if and .${escalationAnnotations.from} (eq $.Status "firing") }}${text}{{ end }}{{ end }}`
 }
 
 /**

@@ -1,29 +1,27 @@
 # The image has the layout of Alertmanager's: /bin/alertmanager and /bin/amtool, the tools of BusyBox, the configuration in /etc/alertmanager,
 # and the state in /alertmanager. Arguments are flags of the server. It runs as user 1000, and writes only to /alertmanager.
 
-ARG NODE_IMAGE=default-node
-# Dependabot updates this version. It would not see one in the ARG.
-FROM node:26.13.1-bookworm-slim AS default-node
-
-FROM ${NODE_IMAGE} AS build
+FROM node:26.13.1-bookworm-slim AS build
 WORKDIR /build
 # Packages come first, so their layer is rebuilt only when the lock file changes.
 COPY package.json package-lock.json .npmrc ./
 COPY scripts scripts
-RUN sh scripts/setup packages
+# The build runs on the image's own Node.js, so the copy from npm is removed.
+RUN sh scripts/setup packages && rm -rf node_modules/node-linux-*
 COPY tsconfig.json lingui.config.ts vite.config.ts vite.server.config.ts ./
 COPY src src
 RUN npm run build
 # Not needed at run time: source maps, and SQLite for other systems.
 RUN find dist \( -name '*.map' -o -name '*.node' ! -name "linux-$(node -p process.arch).node" \) -delete
 COPY bin /app/bin
+COPY scripts/health-check.mjs /app/scripts/
 COPY LICENSE package.json /app/
 COPY config/alertmanager.schema.json config/alertmanager.yml /app/config/
 COPY docs/reference/openapi.gen.json /app/docs/reference/
 # Files keep the permissions that they have in the clone, which depend on its owner's umask.
 RUN mv dist /app/dist && chmod +x /app/bin/tocsin && chmod -R u=rwX,go=rX /app
 
-FROM ${NODE_IMAGE}
+FROM node:26.13.1-bookworm-slim
 LABEL org.opencontainers.image.title="Tocsin" \
       org.opencontainers.image.description="A drop-in replacement for Prometheus Alertmanager" \
       org.opencontainers.image.licenses="Apache-2.0"
@@ -49,8 +47,6 @@ RUN ! alertmanager --config.file=missing --storage.path=/tmp/none \
 WORKDIR /alertmanager
 VOLUME /alertmanager
 EXPOSE 9093
-# Any response shows that the server works: with a password it is a 401, and with TLS it says that the client should have used HTTPS. The check
-# therefore needs no credentials and no certificate. Set HEALTHCHECK_URL when the server listens on another port.
-HEALTHCHECK --interval=10s --timeout=5s --start-period=20s CMD ["node", "-e", "fetch(process.env.HEALTHCHECK_URL ?? 'http://127.0.0.1:9093/-/healthy').then(() => process.exit(0), () => process.exit(1))"]
+HEALTHCHECK --interval=10s --timeout=5s --start-period=20s CMD ["node", "/app/scripts/health-check.mjs"]
 ENTRYPOINT ["/bin/alertmanager"]
 CMD ["--config.file=/etc/alertmanager/alertmanager.yml", "--storage.path=/alertmanager"]

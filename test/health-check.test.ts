@@ -1,20 +1,18 @@
 // The health check of the container image, which must work whatever --web.config.file requires.
 
 import { execFile } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { freePort } from './support/processes/free-port.ts'
 import { webServer } from './support/servers/listening-server.ts'
 
-const dockerfile = readFileSync(join(import.meta.dirname, '../Dockerfile'), 'utf8')
-const [, ...parameters] = JSON.parse(/^HEALTHCHECK .* CMD (\[.*\])$/m.exec(dockerfile)?.[1] ?? '[]') as string[]
+const script = join(import.meta.dirname, '../scripts/health-check.mjs')
 
 /** Runs the command of the image against a port, and returns its exit code. */
 function check(port: number): Promise<number | null> {
   const env = { ...process.env, HEALTHCHECK_URL: `http://127.0.0.1:${port}` }
   return new Promise((resolve) => {
-    const child = execFile(process.execPath, parameters, { env }, () => resolve(child.exitCode))
+    const child = execFile(process.execPath, [script], { env }, () => resolve(child.exitCode))
   })
 }
 

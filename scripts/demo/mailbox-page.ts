@@ -15,7 +15,7 @@ export function mailboxPage(mails: readonly ReceivedMail[]): Responder {
 
 function hintFor(mails: readonly ReceivedMail[]): string {
   if (mails.length === 0) return 'No mail has arrived yet.'
-  const name = 'KubePersistentVolumeFillingUp'
+  const name = 'DiskFillingUp'
   return `Open a mail${mails.some(({ subject }) => subject.includes(name)) ? ` about ${name}` : ''}, and press Acknowledge in it.`
 }
 

@@ -3,7 +3,7 @@
 // @module-tag bulk
 // @module-tag browser
 
-import { readdir, symlink } from 'node:fs/promises'
+import { readdir, readFile, symlink } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { seriousFaults } from '../support/page-fixture.ts'
@@ -12,6 +12,7 @@ import { openBrowser } from '../support/processes/browser.ts'
 import { type ChildProcess, startProcess } from '../support/processes/child-process.ts'
 import { peer } from '../support/processes/peers.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
+import { checkDemo } from '../system/demo-checks.ts'
 
 /**
  * Starts the demo with `folder` for its temporary files. Without Prometheus, its PATH has only `env`, and so no npm
@@ -33,6 +34,22 @@ async function startDemo(folder: string, hasPrometheus: boolean): Promise<ChildP
   return demo
 }
 
+const guide = await readFile(join(import.meta.dirname, '../../docs/guides/getting-started.md'), 'utf8')
+const suggestedAlert = `${/a mail about `(\w+)`/.exec(guide)?.[1]}`
+
+test('it passes the checks of the demo with Docker, and escalates as the guide says', {
+  timeout: 400_000,
+}, async () => {
+  await using scratch = await scratchDirectory()
+  const demo = await startDemo(scratch.path, true)
+  await demo.printed(/Ctrl-C/)
+  const [tocsin = '', mailbox = '', webhook = ''] = demo.output().match(/(?<=^ {2}\w+ +)http\S+/gm) ?? []
+  const mailSubjects = async () => (await (await fetch(mailbox)).text()).match(/(?<=<a href="\/\d+">)[^<]*/g) ?? []
+  await checkDemo({ tocsin, webhook, mailSubjects })
+  expect(await mailSubjects()).toContainEqual(expect.stringContaining(`[ESCALATED] ${suggestedAlert}`))
+  await demo.stop()
+})
+
 test.each([true, false])(
   'a mail, an acknowledgement, a silence and a finding; Prometheus: %s',
   async (hasPrometheus) => {
@@ -47,7 +64,7 @@ test.each([true, false])(
     page.setDefaultTimeout(60_000)
 
     await page.goto(mailbox)
-    await page.getByRole('link', { name: 'KubePersistentVolumeFillingUp' }).last().click()
+    await page.getByRole('link', { name: suggestedAlert }).last().click()
     await page.getByRole('link', { name: 'Acknowledge' }).click()
     await page.getByRole('button', { name: /^Acknowledge \d/ }).click()
     await page.getByText('acknowledged by').first().waitFor()

@@ -8,23 +8,13 @@
 // packages, only a Node.js that runs TypeScript (22.18 or newer), such as the one that `npm ci` installs.
 
 import { execFileSync } from 'node:child_process'
-import { setTimeout as sleep } from 'node:timers/promises'
+import { checkDemo, fail, json, layoutChecks, pass, step } from './demo-checks.ts'
 
 const port = (variable: string, otherwise: number): number => Number(process.env[variable] ?? otherwise)
 const tocsin = `http://127.0.0.1:${port('TOCSIN_PORT', 9093)}`
 const prometheus = `http://127.0.0.1:${port('PROMETHEUS_PORT', 9090)}`
 const mailpit = `http://127.0.0.1:${port('MAILPIT_PORT', 8025)}`
 const webhook = `http://127.0.0.1:${port('WEBHOOK_PORT', 5001)}`
-
-interface ShownAlert {
-  readonly labels: Readonly<Record<string, string>>
-  readonly generatorURL?: string
-  readonly status: { readonly inhibitedBy: readonly string[]; readonly silencedBy: readonly string[] }
-}
-interface NotifiedAlert {
-  readonly status: string
-  readonly labels: Readonly<Record<string, string>>
-}
 
 await step('all services run, and Tocsin is healthy', 60_000, async () => {
   const states = docker(
@@ -50,10 +40,10 @@ await step("the image has Alertmanager's layout, and serves the page", 1000, asy
     '/bin/alertmanager --version',
     '/bin/amtool --version',
     'grep -c BEGIN /etc/ssl/certs/ca-certificates.crt',
-    'test -O /etc/alertmanager',
-    'test $(stat -c %a /alertmanager) = 775',
   ]
   docker('run', '--rm', '--entrypoint=sh', 'tocsin:local', '-c', checks.join(' && '))
+  for (const { user, command } of layoutChecks)
+    docker('run', '--rm', `--user=${user}`, '--entrypoint=sh', 'tocsin:local', '-c', command)
   docker('exec', container, 'wget', '--quiet', '--tries=1', '--spider', 'http://localhost:9093/-/healthy')
   return (await (await fetch(tocsin)).text()).includes('<script') ? undefined : 'the page'
 })
@@ -68,87 +58,14 @@ if (tocsins > 1) {
   })
 }
 
-await step('alerts of Prometheus are shown', 60_000, async () => {
-  const names = (await alerts()).map(({ labels }) => labels.alertname)
-  const missing = ['NodeDown', 'NetworkSlow', 'DiskFillingUp', 'BackupFinished'].filter((name) => !names.includes(name))
-  return missing.length === 0 ? undefined : `to see ${missing}, there are: ${names}`
+await checkDemo({
+  tocsin,
+  webhook,
+  async mailSubjects() {
+    const { messages } = await json<{ messages: readonly { readonly Subject: string }[] }>(`${mailpit}/api/v1/messages`)
+    return messages.map(({ Subject }) => Subject)
+  },
 })
-
-await step('the link Source of an alert opens', 1000, async () => {
-  const source = (await alerts()).find(({ labels }) => labels.alertname === 'NodeDown')?.generatorURL ?? ''
-  // Debian's build of Prometheus has no web page, but it answers.
-  return (await fetch(new URL('/-/ready', source))).ok ? undefined : `Prometheus at ${source}`
-})
-
-await step('the webhook is notified of NodeDown', 60_000, async () =>
-  (await notifiedAlerts()).some(({ labels }) => labels.alertname === 'NodeDown')
-    ? undefined
-    : 'NodeDown at the webhook',
-)
-
-await step('the mailbox has a mail about DiskFillingUp', 60_000, async () => {
-  const { messages } = await json<{ messages: readonly { readonly Subject: string }[] }>(`${mailpit}/api/v1/messages`)
-  const subjects = messages.map(({ Subject }) => Subject)
-  return subjects.some((subject) => /DiskFillingUp.*: \d+ new/.test(subject))
-    ? undefined
-    : `its subject among: ${subjects}`
-})
-
-// test/browser/escalation.test.ts follows the link of such a mail.
-await step('an alert is escalated by mail, and waits for the next step', 90_000, async () => {
-  const { messages } = await json<{ messages: readonly { readonly Subject: string }[] }>(`${mailpit}/api/v1/messages`)
-  const subjects = messages.map(({ Subject }) => Subject)
-  if (!subjects.some((subject) => subject.startsWith('[ESCALATED] DiskFillingUp')))
-    return `its subject among: ${subjects}`
-  const steps = await json<readonly { next?: { receiver: string } }[]>(`${tocsin}/api/tocsin/v1/escalations`)
-  return steps.some(({ next }) => next?.receiver === 'team-lead')
-    ? undefined
-    : `team-lead as the next step: ${JSON.stringify(steps)}`
-})
-
-await step('NetworkSlow is inhibited, and there was no notification of it', 1000, async () => {
-  const slow = (await alerts()).find(({ labels }) => labels.alertname === 'NetworkSlow')
-  if (slow?.status.inhibitedBy.length !== 1) return `inhibitedBy to name NodeDown: ${JSON.stringify(slow)}`
-  return (await notifiedAlerts()).some(({ labels }) => labels.alertname === 'NetworkSlow')
-    ? 'no NetworkSlow at the webhook'
-    : undefined
-})
-
-// Only one of two alerts is silenced. When the other one has arrived, the silenced one would have arrived too.
-const run = `${Date.now()}`
-await post('/api/v2/silences', {
-  matchers: [
-    { name: 'alertname', value: 'Quiet', isRegex: false },
-    { name: 'run', value: run, isRegex: false },
-  ],
-  startsAt: new Date().toISOString(),
-  endsAt: new Date(Date.now() + 600_000).toISOString(),
-  createdBy: 'compose-check',
-  comment: 'shows that silences mute',
-})
-await post(
-  '/api/v2/alerts',
-  ['Quiet', 'Loud'].map((alertname) => ({ labels: { alertname, run, team: 'platform' } })),
-)
-await step('a silence made over the API mutes', 60_000, async () => {
-  const ofThisRun = (await notifiedAlerts()).filter(({ labels }) => labels.run === run)
-  if (ofThisRun.some(({ labels }) => labels.alertname === 'Quiet')) return 'no Quiet at the webhook'
-  if (!ofThisRun.some(({ labels }) => labels.alertname === 'Loud')) return 'Loud at the webhook'
-  const quiet = (await alerts()).find(({ labels }) => labels.run === run && labels.alertname === 'Quiet')
-  return quiet?.status.silencedBy.length === 1 ? undefined : `silencedBy to name the silence: ${JSON.stringify(quiet)}`
-})
-
-await step('an alert that resolves is notified as resolved', 60_000, async () => {
-  const ends = new Date(Date.now() - 1000).toISOString()
-  await post('/api/v2/alerts', [{ labels: { alertname: 'Loud', run, team: 'platform' }, endsAt: ends }])
-  return (await notifiedAlerts()).some(({ status, labels }) => labels.run === run && status === 'resolved')
-    ? undefined
-    : 'Loud as resolved at the webhook'
-})
-
-const statuses = (await notifiedAlerts()).filter(({ labels }) => labels.run === run).map(({ status }) => status)
-if (`${statuses}` !== 'firing,resolved') fail('each notification arrives once', `firing,resolved: ${statuses}`)
-pass('each notification arrives once')
 
 const project = projectName()
 const stopping = performance.now()
@@ -187,50 +104,6 @@ for (const what of [
   if (left !== '') fail('down leaves nothing', `no ${what[0]}: ${left}`)
 }
 pass('down leaves nothing')
-
-/** Retries until nothing is missing. Fails with what is missing at the timeout. */
-async function step(name: string, patience: number, missing: () => Promise<string | undefined>): Promise<void> {
-  const end = performance.now() + patience
-  for (;;) {
-    const still = await missing().catch((error: unknown) => String(error))
-    if (still === undefined) return pass(name)
-    if (performance.now() > end) return fail(name, still)
-    await sleep(500)
-  }
-}
-
-function pass(name: string): void {
-  process.stdout.write(`ok    ${name}\n`)
-}
-
-function fail(name: string, expected: string): never {
-  process.stdout.write(`FAIL  ${name}: expected ${expected}\n`)
-  process.exit(1)
-}
-
-async function alerts(): Promise<readonly ShownAlert[]> {
-  return json(`${tocsin}/api/v2/alerts`)
-}
-
-async function notifiedAlerts(): Promise<readonly NotifiedAlert[]> {
-  const notifications = await json<readonly { readonly alerts: readonly NotifiedAlert[] }[]>(webhook)
-  return notifications.flatMap((notification) => notification.alerts)
-}
-
-async function json<T>(url: string): Promise<T> {
-  const response = await fetch(url)
-  if (!response.ok) throw new Error(`${url} answers ${response.status}`)
-  return (await response.json()) as T
-}
-
-async function post(path: string, body: unknown): Promise<void> {
-  const response = await fetch(tocsin + path, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(body),
-  })
-  if (!response.ok) fail(`POST ${path}`, `200, not ${response.status} ${await response.text()}`)
-}
 
 /** The project name of the running demo: the folder's name, or that of `-p`. */
 function projectName(): string {

@@ -1,0 +1,49 @@
+// What can be tested of the container image without Docker: commands of the Dockerfile, in a scratch folder.
+// @module-tag bulk
+// @module-tag root
+
+import { chmodSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { run } from '../support/processes/child-process.ts'
+import { scratchDirectory } from '../support/scratch-directory.ts'
+import { layoutChecks } from './demo-checks.ts'
+
+const project = join(import.meta.dirname, '../..')
+const dockerfile = readFileSync(join(project, 'Dockerfile'), 'utf8').replaceAll('\\\n', '')
+
+test('both stages name the same image, without a variable, which old versions of buildah do not resolve', () => {
+  const [first, ...others] = dockerfile.match(/(?<=^FROM )\S+/gm) ?? []
+  expect([first, others]).toEqual([expect.stringMatching(/^node:\d/), [first]])
+})
+
+test.each(layoutChecks)('user $user can run: $command', async ({ user, command }) => {
+  await using scratch = await scratchDirectory()
+  chmodSync(scratch.path, 0o755)
+  const moved = (script: string) => script.replaceAll(' /', ` ${scratch.path}/`)
+  const prepare = `umask 022; mkdir -p /bin /usr/local/bin; ${/^RUN (install .*)/m.exec(dockerfile)?.[1]}`
+  const check = `setpriv --reuid=${user} --regid=${user} --clear-groups ${command}`
+  expect(await run(['sh', '-ec', moved(`${prepare}; ${check}`)])).toMatchObject({ code: 0, stderr: '' })
+})
+
+test.each([
+  '',
+  '--web.listen-address=:10080',
+  '--web.listen-address 127.0.0.2:9193',
+  '--web.listen-address=0.0.0.0:9193 --web.route-prefix=/alerts',
+  '@flags',
+])('the health check finds a server with the flags "%s", and fails after its end', async (flags) => {
+  await using scratch = await scratchDirectory()
+  await scratch.write('alertmanager.yml', 'route: { receiver: a }\nreceivers: [{ name: a }]\n')
+  await scratch.write('flags', '--web.listen-address=:9193\n')
+  const [, ...check]: string[] = JSON.parse(/^HEALTHCHECK .* CMD (.*)/m.exec(dockerfile)?.[1] ?? '')
+  const script = `ip link set lo up
+    "$0" --cluster.listen-address= ${flags} 2>log &
+    timeout 60 sh -c 'until grep -qs "Listening on" log; do sleep 0.1; done'
+    "$@"; echo $?
+    kill $!; wait
+    "$@"; echo $?`
+  const container = ['unshare', '--net', '--pid', '--fork', '--mount-proc', 'sh', '-c', script, `${project}/bin/tocsin`]
+  const command = [process.execPath, ...check.map((word) => word.replace(/^\/app/, project))]
+  expect((await run([...container, ...command], { cwd: scratch.path })).stdout).toBe('0\n1\n')
+})

@@ -35,8 +35,8 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with: { node-version: 26 }
-      - name: The archive and the Debian package
-        run: npm run release
+      - name: The archive and the Debian package, with Node.js from nodejs.org and its checksum verified
+        run: npm run release -- --download-node
       - name: The npm package, which is the same on all platforms
         if: matrix.arch == 'amd64'
         run: npm pack --pack-destination release

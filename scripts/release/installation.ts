@@ -1,9 +1,9 @@
-// Assembles the folder that the archive and the Debian package contain: the files of the npm package, and the Node.js
-// that the tests run.
+// Assembles the folder that the archive and the Debian package contain: the files of the npm package, and Node.js.
 
 import { execFileSync } from 'node:child_process'
-import { cpSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import type { NodeBuild } from './node-build.ts'
 
 /** The root of the clone. */
 export const project = join(import.meta.dirname, '../..')
@@ -14,22 +14,18 @@ export const version: string = JSON.parse(readFileSync(join(project, 'package.js
 /** This machine's, by the name that Debian and Go use. */
 export const architecture: string = process.arch === 'x64' ? 'amd64' : process.arch
 
-/** The folder of the npm package with the Node.js that runs this script. Throws an Error if that is the system's. */
-export function nodePackage(): string {
-  const folder = join(realpathSync(process.execPath), '../..')
-  if (folder.startsWith(realpathSync(project))) return folder
-  throw new Error('a release contains the packaged Node.js, which does not run here: use macOS, or Linux with glibc')
-}
-
 /**
  * Creates `folder` from a clone that has been built.
- * @param sbom the text of the SBOM
+ * @param contents.sbom the text of the SBOM
  */
-export function assembleInstallation(folder: string, sbom: string): void {
+export function assembleInstallation(
+  folder: string,
+  { node, sbom }: { readonly node: NodeBuild; readonly sbom: string },
+): void {
   const copy = (from: string, to: string): void => cpSync(from, join(folder, to))
   for (const path of packedFiles().filter(isForThisPlatform)) copy(join(project, path), path)
-  copy(join(nodePackage(), 'bin/node'), 'bin/node')
-  copy(join(nodePackage(), 'LICENSE'), 'dist/licenses/node.txt')
+  copy(join(node.folder, 'bin/node'), 'bin/node')
+  copy(join(node.folder, 'LICENSE'), 'dist/licenses/node.txt')
   // The top of the folder has what that of Alertmanager's archive has.
   copy(join(project, 'config/alertmanager.yml'), 'alertmanager.yml')
   for (const link of ['tocsin', 'alertmanager', 'amtool']) symlinkSync('bin/tocsin', join(folder, link))

@@ -4,7 +4,8 @@
 import { execFileSync } from 'node:child_process'
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { nodePackage, project } from './installation.ts'
+import { project } from './installation.ts'
+import type { NodeBuild } from './node-build.ts'
 
 interface Bom {
   readonly metadata: { readonly component: { readonly 'bom-ref': string } }
@@ -15,13 +16,14 @@ interface Bom {
  * Returns the JSON text for a clone that has been built. Throws an Error if the build has a package that the lock file
  * lacks.
  */
-export function sbom(): string {
+export function sbom(node: NodeBuild): string {
   const flags = ['--sbom-format=cyclonedx', '--sbom-type=application', '--package-lock-only', '--include=dev']
   const all: Bom = JSON.parse(
     execFileSync('npm', ['sbom', ...flags], { cwd: project, encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 }),
   )
-  const components = [...packagesInBuild(), nameAndVersion(nodePackage())].sort().map((wanted) => {
-    const found = all.components.find(({ name, version }) => `${name}@${version}` === wanted)
+  const known = [...all.components, ...downloadedComponents(node)]
+  const components = [...packagesInBuild(), `${node.name}@${node.version}`].sort().map((wanted) => {
+    const found = known.find(({ name, version }) => `${name}@${version}` === wanted)
     if (found === undefined) throw new Error(`package-lock.json lacks ${wanted}: run npm run build`)
     // npm would mark it as needed for development only.
     return { ...found, scope: 'required', properties: undefined }
@@ -30,6 +32,19 @@ export function sbom(): string {
     { ref: all.metadata.component['bom-ref'], dependsOn: components.map((each) => each['bom-ref']) },
   ]
   return `${JSON.stringify({ ...all, components, dependencies }, undefined, 2)}\n`
+}
+
+/** Describes a Node.js that does not come from npm, and so is not in the lock file. */
+function downloadedComponents({ name, version, download }: NodeBuild): Bom['components'] {
+  if (download === undefined) return []
+  const details = {
+    type: 'application',
+    cpe: `cpe:2.3:a:nodejs:node.js:${version}:*:*:*:*:*:*:*`,
+    licenses: [{ license: { id: 'MIT' } }],
+    hashes: [{ alg: 'SHA-256', content: download.sha256 }],
+    externalReferences: [{ type: 'distribution', url: download.url }],
+  }
+  return [{ 'bom-ref': `${name}@${version}`, name, version, ...details }]
 }
 
 /** Returns the packages in dist/, each as `name@version`. */

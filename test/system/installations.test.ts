@@ -11,6 +11,7 @@ import { run } from '../support/processes/child-process.ts'
 import { unprivileged } from '../support/processes/ordinary-user.ts'
 import { takesAnAlert } from '../support/processes/takes-an-alert.ts'
 import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'
+import { nodeMirror } from '../support/servers/node-mirror.ts'
 import { guidedPath } from './guided-path.ts'
 
 const project = join(import.meta.dirname, '../..')
@@ -39,7 +40,7 @@ beforeAll(async () => {
   for (const tool of ['readlink', 'uname']) {
     symlinkSync((await succeed(['sh', '-c', `command -v ${tool}`])).trim(), join(folder('tools'), tool))
   }
-  withoutNode = ['env', `PATH=${folder('tools')}`]
+  withoutNode = ['env', '-u', 'npm_node_execpath', `PATH=${folder('tools')}`]
 
   const old = [`node-linux-${process.arch}@20.20.2`, 'npm@10.8.2']
   await succeed(['npm', 'install', '--prefix', folder('old-node'), '--no-save', '--prefer-offline', ...old])
@@ -182,7 +183,18 @@ test('a git URL', async () => {
 
 describe('npm run release', () => {
   const released = (pattern: string): string => globSync(join(folder('release'), pattern))[0] ?? pattern
-  beforeAll(() => succeed(['npm', 'run', 'release', '--', folder('release')]).then(() => {}))
+  beforeAll(async () => {
+    await using mirror = await nodeMirror(nodeExecutable)
+    await succeed([
+      `NODEJS_ORG_MIRROR=${mirror.url}`,
+      'npm',
+      'run',
+      'release',
+      '--',
+      '--download-node',
+      folder('release'),
+    ])
+  })
 
   test('the checksums are right', async () => {
     const checked = await succeed(['sha256sum', '--check', 'sha256sums.txt'], folder('release'))
@@ -201,7 +213,7 @@ describe('npm run release', () => {
       ),
     )
     expect(bundled).toContain('rrule-temporal')
-    const others = ['react', 'better-sqlite3', expect.stringMatching(/^node-/)]
+    const others = ['react', 'better-sqlite3', 'node']
     expect(names).toEqual(expect.arrayContaining([...new Set(bundled), ...others]))
     expect(names).not.toContain('vitest')
   })
@@ -210,6 +222,7 @@ describe('npm run release', () => {
     expect(statSync(released('*.tar.gz')).size).toBeLessThan(60e6)
     const cwd = folder('with space')
     await succeed(['tar', '-xzf', released('*.tar.gz'), '--strip-components=1'], cwd)
+    expect(readFileSync(join(cwd, 'dist/licenses/node.txt'), 'utf8')).toBe('from the mirror')
     await takesAnAlert([...withoutNode, join(cwd, 'alertmanager')])
     expect(await succeed([...withoutNode, './amtool', 'check-config', 'alertmanager.yml'], cwd)).toContain('SUCCESS')
 

@@ -1,0 +1,31 @@
+// A release gets the Node.js project's build only with the right checksum.
+
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { scratchDirectory } from '../../test/support/scratch-directory.ts'
+import { nodeMirror } from '../../test/support/servers/node-mirror.ts'
+import { downloadNode } from './node-build.ts'
+
+test('a download with the published checksum is unpacked', async () => {
+  await using scratch = await scratchDirectory()
+  await using mirror = await nodeMirror(import.meta.filename)
+  const { folder } = await downloadNode(scratch.path, mirror.url)
+  expect(readFileSync(join(folder, 'bin/node'))).toEqual(readFileSync(import.meta.filename))
+})
+
+test.each([
+  ['has another checksum', (line: string) => line.replace(/^\w+/, '0'.repeat(64))],
+  ['has the checksum of another file', (line: string) => line.replace('.gz', '.xz')],
+  ['is not listed', () => ''],
+])('a download that %s is refused', async (_, edit) => {
+  await using scratch = await scratchDirectory()
+  await using mirror = await nodeMirror(import.meta.filename, edit)
+  await expect(downloadNode(scratch.path, mirror.url)).rejects.toThrow('SHASUMS256.txt does not list')
+  expect(readdirSync(scratch.path)).toEqual([])
+})
+
+test('the release workflow asks for that build', () => {
+  const workflow = readFileSync(join(import.meta.dirname, '../../.github/workflows/release.yml'), 'utf8')
+  expect(workflow.match(/npm run release.*/g)).toEqual(['npm run release -- --download-node'])
+})

@@ -48,14 +48,26 @@ test.each([
   expect(read(name), 'run `npm run generate`').toBe(await generate())
 })
 
-test.each(['alertmanager', 'part', 'overlay'])('each object of the %s schema has a table with all its keys', (name) => {
-  const tables = (read('docs/reference/configuration.gen.md') + read('docs/reference/receivers.md'))
-    .split('| Key |')
-    .map((table) => Array.from(table.matchAll(/^\| `(\w+)` \|/gm), ([, key]) => key).join())
-  const objects = Object.values<{ properties: object }>(JSON.parse(read(`config/${name}.schema.json`)).definitions)
-  expect(
-    objects.map(({ properties }) => Object.keys(properties).join()).filter((keys) => !tables.includes(keys)),
-  ).toEqual([])
+test.each(['alertmanager', 'part', 'overlay'])(
+  'each object of the %s schema has a section with all its keys',
+  (name) => {
+    const tables = (read('docs/reference/configuration.gen.md') + read('docs/reference/receivers.md'))
+      .split(/^#+ /m)
+      .map((table) =>
+        Array.from(table.matchAll(/(?<=^\| |^As in .*)`(\w+)`/gm), ([, key]) => key)
+          .sort()
+          .join(),
+      )
+    const objects = Object.values<{ properties: object }>(JSON.parse(read(`config/${name}.schema.json`)).definitions)
+    expect(
+      objects.map(({ properties }) => Object.keys(properties).sort().join()).filter((keys) => !tables.includes(keys)),
+    ).toEqual([])
+  },
+)
+
+test.each(['follow_redirects', 'min_version', 'token_url', 'smtp_hello'])('the references describe %s once', (key) => {
+  const pages = globSync('docs/reference/*.md', { cwd: project }).map(read).join('')
+  expect(pages.split(`\n| \`${key}\` |`)).toHaveLength(2)
 })
 
 test('the reference has each metric of the sources, also if only a flag turns it on', () => {

@@ -8,7 +8,7 @@ import { integrations } from '../../src/integrations/registry.ts'
 import type { Members } from '../../src/platform/schema/field.ts'
 import { httpClient } from '../../src/platform/schema/http-client/http-client.ts'
 import { anchorOf } from '../../test/support/markdown.ts'
-import { keyTable, objectsIn } from './key-tables.ts'
+import { keyTable, linksTo, objectsIn } from './key-tables.ts'
 
 const introduction = `<!-- Written by \`npm run generate\` from the fields in src/alerting. -->
 # The configuration
@@ -50,18 +50,17 @@ export function configReference(): string {
   add('## The main file', configFile.members, '')
   add('## An included file', partFile.members, 'included file: ')
   add('## The overlay', overlayFile.members, 'overlay: ')
-  const tables = [...sections].flatMap(([heading, members]) => [heading, '', ...keyTable(members, links), ''])
-  return [introduction, ...tables].join('\n')
+  const printed = linksToReceivers()
+  const lines = [introduction]
+  for (const [heading, members] of sections) {
+    lines.push(heading, '', ...keyTable(members, links, printed), '')
+    printed.set(members, links.get(members) ?? '')
+  }
+  return lines.join('\n')
 }
 
-/** `http_config` is last, because the integrations contain it, and the last link counts. */
 function linksToReceivers(): Map<Members, string> {
-  return new Map(
-    [...integrations, { key: 'http_config', config: httpClient }].flatMap(({ key, config }) =>
-      [...objectsIn(config.shape)].map(
-        ([members, name], index) =>
-          [members, `receivers.md#${anchorOf(index === 0 ? key : `${key}: ${name}`)}`] as const,
-      ),
-    ),
-  )
+  const shared = linksTo('http_config', httpClient)
+  const links = [...integrations.flatMap(({ key, config }) => [...linksTo(key, config, shared)]), ...shared]
+  return new Map(links.map(([members, link]) => [members, `receivers.md${link}`]))
 }

@@ -1,21 +1,42 @@
 // Formats the keys of a schema as tables, for the references.
 
 import type { Field, Member, Members, Shape } from '../../src/platform/schema/field.ts'
+import { anchorOf } from '../../test/support/markdown.ts'
 import { defaultOf, meaningOf } from './config-json-schema.ts'
 import { markdownTable } from './markdown-table.ts'
 
 /** Where the table of each object is. */
 type Links = ReadonlyMap<Members, string>
 
-/** The tables of an object and of all objects inside it, except those that have their own section. */
-export function tablesOf(key: string, field: Field<unknown>, shared: ReadonlySet<Members>): string[] {
+/**
+ * The tables of an object and of all objects inside it.
+ * @param shared objects that have their own section. An object with the same keys gets no table
+ */
+export function tablesOf(key: string, field: Field<unknown>, shared: Links): string[] {
+  const objects = objectsIn(field.shape)
+  const links = linksTo(key, field, shared)
+  const printed = new Map(shared)
   const lines: string[] = []
-  for (const [members, name] of objectsIn(field.shape)) {
-    if (shared.has(members)) continue
+  for (const [members, name] of objects) {
+    if (linkOfSame(members, shared) !== undefined) continue
     if (lines.length > 0) lines.push(`### ${key}: ${name}`, '')
-    lines.push(...keyTable(members), '')
+    lines.push(...keyTable(members, links, printed), '')
+    printed.set(members, links.get(members) ?? '')
   }
   return lines
+}
+
+/** Returns where `tablesOf` puts the table of each object. */
+export function linksTo(key: string, field: Field<unknown>, shared: Links = new Map()): Links {
+  const ownLink = (name: string, index: number): string => `#${anchorOf(index === 0 ? key : `${key}: ${name}`)}`
+  const objects = [...objectsIn(field.shape)]
+  return new Map(
+    objects.map(([members, name], index) => [members, linkOfSame(members, shared) ?? ownLink(name, index)]),
+  )
+}
+
+function linkOfSame(members: Members, links: Links): string | undefined {
+  return [...links].find(([other]) => `${rowsOf(other)}` === `${rowsOf(members)}`)?.[1]
 }
 
 /** All objects in a shape, with their names. Outer ones come first. */
@@ -48,9 +69,27 @@ export function objectsIn(shape: Shape, found: Map<Members, string> = new Map())
   }
 }
 
-/** The table of one object. */
-export function keyTable(members: Members, links: Links = new Map()): string[] {
-  const rows = Object.entries(members).map(([key, member]) => {
+/**
+ * The table of one object.
+ * @param printed other tables. If one of them has three or more of the same rows, a link replaces these rows
+ */
+export function keyTable(members: Members, links: Links = new Map(), printed: Links = new Map()): string[] {
+  const rows = rowsOf(members, links)
+  const overlaps = [...printed].map(([other, link]) => {
+    const theirs = new Set(rowsOf(other, links).map(String))
+    return { link, same: rows.filter((row) => theirs.has(`${row}`)) }
+  })
+  const [largest] = overlaps.filter(({ same }) => same.length >= 3).sort((a, b) => b.same.length - a.same.length)
+  const own = rows.filter((row) => !largest?.same.includes(row))
+  const table = own.length > 0 ? markdownTable(['Key', 'Type', 'Default', 'Description'], own) : []
+  if (largest === undefined) return table
+  const keys = largest.same.map(([key]) => key).join(', ')
+  const name = largest.link.replace(/.*#/, '').replaceAll('-', ' ')
+  return [...table, ...(own.length > 0 ? [''] : []), `As in [${name}](${largest.link}): ${keys}.`]
+}
+
+function rowsOf(members: Members, links: Links = new Map()): string[][] {
+  return Object.entries(members).map(([key, member]) => {
     // The introductions say once when files are read.
     const meaning = meaningOf(key, member)
       .replace('Only in Tocsin.', '**Tocsin only.**')
@@ -65,7 +104,6 @@ export function keyTable(members: Members, links: Links = new Map()): string[] {
       meaning.replace(sentence, '') + deprecation,
     ]
   })
-  return markdownTable(['Key', 'Type', 'Default', 'Description'], rows)
 }
 
 function typeName(shape: Shape, links: Links): string {

@@ -4,11 +4,11 @@ import type { IntegrationDefinition } from '../../src/integrations/contract.ts'
 import { integrations } from '../../src/integrations/registry.ts'
 import type { Members } from '../../src/platform/schema/field.ts'
 import { httpClient } from '../../src/platform/schema/http-client/http-client.ts'
-import { keyTable, objectsIn, tablesOf } from './key-tables.ts'
+import { linksTo, tablesOf } from './key-tables.ts'
 
 export function receiverReference(definitions: readonly IntegrationDefinition[] = integrations): string {
   const sorted = [...definitions].sort((a, b) => (a.key < b.key ? -1 : 1))
-  const shared = new Set<Members>(objectsIn({ type: 'object', name: '', members: httpClient.members }).keys())
+  const shared = linksTo('http_config', httpClient)
   return [
     '<!-- Written by `npm run generate` from the fields in src/integrations. -->',
     '# Receivers',
@@ -24,18 +24,21 @@ export function receiverReference(definitions: readonly IntegrationDefinition[] 
     '',
     'HTTP client options. A receiver’s own `http_config` replaces the whole of `global.http_config`: the two are not merged.',
     '',
-    ...tablesOf('http_config', httpClient, new Set()),
+    ...tablesOf('http_config', httpClient, new Map()),
   ].join('\n')
 }
 
-function sectionOf({ name, key, config, globals }: IntegrationDefinition, shared: ReadonlySet<Members>): string[] {
-  const globalKeys = Object.keys(globals)
+function sectionOf(
+  { name, key, config, globals }: IntegrationDefinition,
+  shared: ReadonlyMap<Members, string>,
+): string[] {
+  const globalKeys = Object.keys(globals).map((key) => `\`${key}\``)
   return [
     `## ${key}`,
     '',
     `An example: [config/examples/${name}.yml](../../config/examples/${name}.yml).`,
     '',
     ...tablesOf(key, config, shared),
-    ...(globalKeys.length === 0 ? [] : ['In `global`:', '', ...keyTable(globals), '']),
+    ...(globalKeys.length === 0 ? [] : [`In [\`global\`](configuration.gen.md#global): ${globalKeys.join(', ')}.`, '']),
   ]
 }

@@ -2,9 +2,12 @@
 
 import { identityConfig } from '../../src/api/identity/schema/identity-schema.ts'
 import { httpClient } from '../../src/platform/schema/http-client/http-client.ts'
-import { objectsIn, tablesOf } from './key-tables.ts'
+import { linksTo, tablesOf } from './key-tables.ts'
 
 export function webConfigReference(): string {
+  const shared = [...linksTo('http_config', httpClient)].map(
+    ([members, link]) => [members, `receivers.md${link}`] as const,
+  )
   return [
     '<!-- Written by `npm run generate` from the fields in src/api/identity/schema. -->',
     '# The web configuration',
@@ -14,6 +17,6 @@ export function webConfigReference(): string {
     '',
     '## tocsin',
     '',
-    ...tablesOf('tocsin', identityConfig, new Set(objectsIn(httpClient.shape).keys())),
+    ...tablesOf('tocsin', identityConfig, new Map(shared)),
   ].join('\n')
 }

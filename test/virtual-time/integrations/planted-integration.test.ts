@@ -18,6 +18,7 @@ afterAll(() => vi.resetModules())
 const { parseConfig } = await import('../../support/parse-config.ts')
 const { configJsonSchema } = await import('../../../scripts/generate/config-json-schema.ts')
 const { JsonSchemaValidator } = await import('../../support/json-schema-validator.ts')
+const { configReference } = await import('../../../scripts/generate/config-reference.ts')
 const { receiverReference } = await import('../../../scripts/generate/receiver-reference.ts')
 
 const file = { file: 'alertmanager.yml', mode: 'fallback' } as const
@@ -45,7 +46,7 @@ test('the reference documents it', () => {
   const page = receiverReference()
   expect(page).toContain('[planted](#planted_configs)')
   expect(page).toContain('| `text` | template | `{{ template "__subject" . }}` | The text. |\n')
-  expect(page).toContain('| `planted_url` | URL |  | The URL of the planted service. |\n')
+  expect(configReference()).toContain('| `planted_url` | URL |  | The URL of the planted service. |\n')
 })
 
 test('the JSON schema contains it', () => {

@@ -26,6 +26,7 @@ export function guidedPath(project: string): string {
       .trim()
   }
   const file = (path: string, text: string): string => `cat >${path} <<'END'\n${text}\nEND`
+  const withHashes = (text: string): string => text.replaceAll('PASSWORD_HASH', () => hashSync('secret', 4))
   const peers = join(project, '.peers/root')
   const receive = `require('http').createServer((q, a) => q.on('data', (d) => fs.appendFileSync('/run/sent', d)).on('end', () => a.end())).listen(5001)`
   const rule = (name: string) => `{ alert: ${name}, expr: vector(1) }`
@@ -83,10 +84,7 @@ set -- $(${block('openssl rand')}
 cp ${project}/config/monitoring/tocsin-alerts.yml /etc/prometheus
 ${prometheusFile(block('scrape_configs').replace('tocsin-alerts.yml', 'own.yml, $&'))}
 kill -HUP $prometheus
-${file(
-  '/etc/tocsin/web.yml',
-  block('role_bindings').replace('PASSWORD_HASH', () => hashSync('secret', 4)),
-)}
+${file('/etc/tocsin/web.yml', withHashes(block('role_bindings')))}
 sed -i "s/PROMETHEUS_HASH/$1/; s/ADMIN_HASH/$3/" /etc/tocsin/web.yml
 ${block('login.yml')}
 ready; soon 'tocsin alert query | grep Watchdog'
@@ -106,12 +104,16 @@ ${block('tocsin-backup')}
 ready
 echo "step upgrade: $(silences), $(sent DiskFull) notification"
 
+${file('/etc/prometheus/alertmanager-web.yml', withHashes(block('prometheus: PASSWORD_HASH')))}
 ${block('> silences.json')}
-systemctl disable --now tocsin
 (cd /var/lib/prometheus/alertmanager; ${block('rm -f silences')})
-sed -i 's/"$/ --dispatch.start-delay=2m"/' /etc/default/prometheus-alertmanager
-systemctl enable --now prometheus-alertmanager; ready
+${block('enable --now prometheus-alertmanager')}
+soon 'curl -f -u ada:secret localhost:9093/-/ready'
+echo secret >/etc/prometheus/alertmanager.password
+sed -i 's|authorization:.*|${block('basic_auth: {')}|' /etc/prometheus/prometheus.yml /etc/tocsin/login.yml
+kill -HUP $prometheus
 ${block('import silences.json')}
-echo "step back: $(silences)"
+soon 'tocsin alert query | grep DiskFull'
+echo "step back: $(status), $(status -u ada:secret), $(silences)"
 echo "step notifications of the silenced alert: $(sent Silenced)"`
 }

@@ -320,7 +320,7 @@ describe('npm run release', () => {
         'reload: 1',
         'explain: 1',
         'upgrade: 1 silence, 1 notification',
-        'back: 1 silence',
+        'back: 401, 200, 1 silence',
         'notifications of the silenced alert: 0',
       ])
       expect(printed).toContain('To take over from Alertmanager')

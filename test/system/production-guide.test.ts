@@ -20,21 +20,21 @@ import { openWebhookSink } from '../support/servers/webhook-sink.ts'
 
 const project = join(import.meta.dirname, '../..')
 
-test('behind nginx and logins, Prometheus posts and scrapes, the heartbeat arrives, and a backup restores', async () => {
+test('behind nginx and logins, Prometheus posts and scrapes, the heartbeat arrives, a backup restores, and a replica takes over', async () => {
   await using stack = new AsyncDisposableStack()
   const scratch = stack.use(await scratchDirectory())
   const sink = stack.use(await openWebhookSink())
-  const [port, proxyPort] = [await freePort(), await freePort()]
+  const [port, secondPort, proxyPort] = [await freePort(), await freePort(), await freePort()]
   const external = `http://127.0.0.1:${proxyPort}/alerts`
   const guide = readFileSync(join(project, 'docs/guides/production.md'), 'utf8')
     .replaceAll(/\/(?:etc|var)\//g, `${scratch.path}$&`)
-    .replaceAll(/(?:localhost|127\.0\.0\.1):9093/g, `127.0.0.1:${port}`)
+    .replaceAll(/(?:localhost|127\.0\.0\.1|10\.0\.0\.1):9093/g, `127.0.0.1:${port}`)
+    .replace('10.0.0.2:9093', `127.0.0.1:${secondPort}`)
     .replaceAll('https://example.org/alerts', external)
     .replaceAll(/https:\/\/\w+\.example\.org\//g, sink.url)
     .replaceAll(/(chown (?:-R )?)\w+/g, `$1${userInfo().username}`)
-  const [location, flags, tokens, prometheusFile, webFile, , routes, backUp, restore] = codeBlocks(guide).map(
-    ({ text }) => text,
-  )
+  const [location, flags, routes, tokens, prometheusFile, webFile, , backUp, restore, upstream, toReplicas] =
+    codeBlocks(guide).map(({ text }) => text)
   const shell = async (script = 'false') => {
     const { code, stdout, stderr } = await run(['sh', '-ec', script])
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
@@ -46,12 +46,15 @@ test('behind nginx and logins, Prometheus posts and scrapes, the heartbeat arriv
   await shell(flags)
 
   const folders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((name) => `${name}_temp_path ${name};`)
-  const nginxFile = await scratch.write(
-    'nginx.conf',
-    `daemon off; master_process off; pid nginx.pid; events {}
-http { access_log off; ${folders.join(' ')} server { listen 127.0.0.1:${proxyPort}; ${location} } }`,
-  )
-  stack.use(startProcess(['/usr/sbin/nginx', '-e', 'stderr', '-p', scratch.path, '-c', nginxFile]))
+  const startNginx = async (inServer = '', outside = '') => {
+    const nginxFile = await scratch.write(
+      'nginx.conf',
+      `daemon off; master_process off; pid nginx.pid; events {}
+http { access_log off; ${folders.join(' ')} ${outside} server { listen 127.0.0.1:${proxyPort}; ${inServer} } }`,
+    )
+    return stack.use(startProcess(['/usr/sbin/nginx', '-e', 'stderr', '-p', scratch.path, '-c', nginxFile]))
+  }
+  const nginx = await startNginx(location)
 
   const [prometheusHash = '', backupHash = ''] = (await shell(tokens)).match(/\w{64}/g) ?? []
   const hashes = { PASSWORD_HASH: hashSync('secret', 4), PROMETHEUS_HASH: prometheusHash, ADMIN_HASH: backupHash }
@@ -61,15 +64,15 @@ http { access_log off; ${folders.join(' ')} server { listen 127.0.0.1:${proxyPor
 
   const { send } = clientOf(external)
   const ada = basic('ada', 'secret')
-  const start = async () => {
+  const start = async ({ listenPort = port, data = 'tocsin', cluster = [] as string[] } = {}) => {
     const tocsin = startProcess([
       ...serverCommand,
       `--config.file=${await scratch.write('etc/tocsin/alertmanager.yml', `${routes}`)}`,
-      ...[`--storage.path=${scratch.path}/var/lib/tocsin`, `--web.listen-address=127.0.0.1:${port}`],
+      ...[`--storage.path=${scratch.path}/var/lib/${data}`, `--web.listen-address=127.0.0.1:${listenPort}`, ...cluster],
       ...(await shell(`. ${defaults}; echo $TOCSIN_FLAGS`)).trim().split(' '),
     ])
     stack.use(tocsin)
-    await expect.poll(async () => (await send('GET /-/ready')).status).toBe(200)
+    await expect.poll(async () => (await fetch(`http://127.0.0.1:${listenPort}/-/ready`)).status).toBe(200)
     return tocsin
   }
   const tocsin = await start()
@@ -106,6 +109,21 @@ http { access_log off; ${folders.join(' ')} server { listen 127.0.0.1:${proxyPor
   await send(`DELETE /api/v2/silence/${saved.id}`, ada)
   await tocsin.stop()
   await shell(restore?.replace('Mon', '*'))
-  await start()
+  const peer = `127.0.0.1:${await freePort()}`
+  const first = await start({ cluster: [`--cluster.listen-address=${peer}`] })
   expect(await silences()).toEqual([saved])
+
+  const cluster = [`--cluster.listen-address=127.0.0.1:${await freePort()}`, `--cluster.peer=${peer}`]
+  await start({ listenPort: secondPort, data: 'second', cluster })
+  const onSecond = async () => (await clientOf(`http://127.0.0.1:${secondPort}`).send('GET /api/v2/alerts', ada)).json()
+  await expect
+    .poll(onSecond)
+    .toContainEqual(expect.objectContaining({ labels: expect.objectContaining({ alertname: 'Watchdog' }) }))
+  await first.stop()
+  expect((await send('GET /api/v2/silences', ada)).status).toBe(502)
+  await nginx[Symbol.asyncDispose]()
+  await startNginx(location?.replace(/proxy_pass.*/, `${toReplicas}`), upstream)
+  await expect.poll(silences).toMatchObject([{ id: saved.id }])
+  const login = external.replace('//', '//ada:secret@')
+  expect(await run([...serverCommand, 'ack', 'Watchdog', `--alertmanager.url=${login}`])).toMatchObject({ code: 0 })
 })

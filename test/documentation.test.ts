@@ -56,7 +56,8 @@ describe.each(documents)('%s', (path) => {
   })
 
   test('shows configurations that load without warnings', async () => {
-    for (const { language, text: block, line } of codeBlocks(text)) {
+    // That guide's blocks need each other and further files. Its own test checks them together, with --strict.
+    for (const { language, text: block, line } of path.endsWith('first-configuration.md') ? [] : codeBlocks(text)) {
       if (language !== 'yaml' || !/^(?:global|route|receivers|inhibit_rules|time_intervals):/.test(block)) continue
       expect(await warningsOf(completed(block), `${path}:${line}`)).toEqual([])
     }
@@ -75,9 +76,15 @@ describe.each(documents)('%s', (path) => {
 
   test('names flags that exist', () => {
     const sections = 'config|storage|data|silences|alerts|dispatch|web|cluster|log'
-    const flags = text.matchAll(new RegExp(`(?<![\\w-])--((?:${sections})\\.[a-z.-]*[a-z])`, 'g'))
+    const flags = text.replace(/`prometheus --.*?`/g, '').matchAll(new RegExp(`(?<![\\w-])--((?:${sections})\\.[a-z.-]*[a-z])`, 'g'))
     expect([...flags].map(([, name = '']) => name).filter((name) => !flagNames.has(name))).toEqual([])
   })
+})
+
+test('the changelog says of each release whether the previous one can read its data', () => {
+  const openings = read('CHANGELOG.md').match(/(?<=^## \d.*\n\n).*/gm) ?? []
+  expect(openings.length).toBeGreaterThan(5)
+  expect(openings.filter((line) => !/^Version \S+ can(?:not)? read the data/.test(line))).toEqual([])
 })
 
 test('images and tarballs are named with the version of package.json', () => {

@@ -9,14 +9,16 @@ export function mailboxPage(mails: readonly ReceivedMail[]): Responder {
   return ({ url }, response) => {
     response.setHeader('content-type', 'text/html; charset=utf-8')
     response.setHeader('content-security-policy', "default-src 'none'; style-src 'unsafe-inline'")
-    response.end(mails[Number.parseInt(url.slice(1), 10)]?.html ?? listOf(mails))
+    const mail = mails[Number.parseInt(url.slice(1), 10)]
+    response.end(mail ? mail.html || `<pre>${escapeHtml(mail.text)}</pre>` : listOf(mails))
   }
 }
 
 function hintFor(mails: readonly ReceivedMail[]): string {
   if (mails.length === 0) return 'No mail has arrived yet.'
   const name = 'DiskFillingUp'
-  return `Open a mail${mails.some(({ subject }) => subject.includes(name)) ? ` about ${name}` : ''}, and press Acknowledge in it.`
+  const isDemo = mails.some(({ subject }) => subject.includes(name))
+  return isDemo ? `Open a mail about ${name}, and press Acknowledge in it.` : 'Click a subject to open its mail.'
 }
 
 function listOf(mails: readonly ReceivedMail[]): string {

@@ -22,8 +22,6 @@ export function writeReadmes({ scenarios }: BenchResult): void {
   }
   const day = pair(/^day$/, /at the end of the day/)
   const many = pair(/^memory$/, /100,000/)
-  const ready = pair(/^ready$/, /^from the start until ready$/)
-  const hooks = pair(/^notifications-sustained$/, /^webhooks, sustained$/)
   const list = pair(/^reads$/, /^GET \/alerts, 10,000 alerts$/)
   const late = pair(/^storm-10k/, /other team's page/)
 
@@ -31,16 +29,16 @@ export function writeReadmes({ scenarios }: BenchResult): void {
   const marker = (text: string): string => markerOf(sectionsOf(text).find((each) => each.includes('**Memory')) ?? '')
   const before = read('README.md')
   const english = withLines(before, [
-    `- **Memory:** ${day[0]} MiB on an ordinary day with 1,000 alerts, where Alertmanager needs ${day[1]}. After receiving 100,000 alerts, it is ${many[0]} against ${many[1]}.`,
-    `- **Start:** ready after ${ready[0]} ms; Alertmanager after ${ready[1]}.`,
-    `- **Speed:** ${hooks[0]} webhooks a second against ${hooks[1]}. Listing 10,000 alerts takes ${list[0]} ms against ${list[1]}.`,
-    `- **A storm:** while one team has 10,000 groups, another team's page is at most ${late[0]} ms late, against ${late[1]}.`,
+    `- **Memory on an ordinary day** with 1,000 alerts: Tocsin needs ${day[0]} MiB, and Alertmanager ${day[1]} MiB.`,
+    `- **Memory with 100,000 alerts:** Tocsin needs ${many[0]} MiB, and Alertmanager ${many[1]} MiB.`,
+    `- **Listing 10,000 alerts** takes Tocsin ${list[0]} ms, and Alertmanager ${list[1]} ms.`,
+    `- **A storm** of 10,000 groups delays another team's page by up to ${late[0]} ms in Tocsin, and ${late[1]} ms in Alertmanager. With 1,000 groups, Tocsin has no advantage.`,
   ])
   const chinese = withLines(read('README.zh-CN.md').replace(marker(before), marker(english)), [
-    `- **内存**：日常负载（1,000 条告警）下为 ${day[0]} MiB，Alertmanager 为 ${day[1]} MiB；接收 100,000 条告警后分别为 ${many[0]} MiB 和 ${many[1]} MiB。`,
-    `- **启动**：${ready[0]} 毫秒后就绪，Alertmanager 为 ${ready[1]} 毫秒。`,
-    `- **速度**：每秒发送 ${hooks[0]} 个 webhook（Alertmanager 为 ${hooks[1]} 个）。列出 10,000 条告警耗时 ${list[0]} 毫秒（Alertmanager 为 ${list[1]} 毫秒）。`,
-    `- **告警风暴**：一个团队有 10,000 个分组时，另一个团队的通知最多延迟 ${late[0]} 毫秒（Alertmanager 为 ${late[1]} 毫秒）。`,
+    `- **日常内存**（1,000 条告警）：Tocsin 为 ${day[0]} MiB，Alertmanager 为 ${day[1]} MiB。`,
+    `- **100,000 条告警时的内存**：Tocsin 为 ${many[0]} MiB，Alertmanager 为 ${many[1]} MiB。`,
+    `- **列出 10,000 条告警**：Tocsin 耗时 ${list[0]} 毫秒，Alertmanager 耗时 ${list[1]} 毫秒。`,
+    `- **告警风暴**：10,000 个分组时，另一个团队的通知在 Tocsin 中最多延迟 ${late[0]} 毫秒，在 Alertmanager 中为 ${late[1]} 毫秒。1,000 个分组时，Tocsin 没有优势。`,
   ])
   writeFileSync(join(project, 'README.md'), english)
   writeFileSync(join(project, 'README.zh-CN.md'), chinese)

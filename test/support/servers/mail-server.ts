@@ -9,6 +9,9 @@ export interface ReceivedMail {
   readonly to: string
   readonly subject: string
   readonly html: string
+  readonly text: string
+  /** `user:password`, if the client has logged in. Any login is accepted. */
+  readonly login: string | undefined
 }
 
 export interface MailServer extends AsyncDisposable {
@@ -23,12 +26,21 @@ export async function mailServer(wanted = 0): Promise<MailServer> {
   const mails: ReceivedMail[] = []
   const smtp = new SMTPServer({
     authOptional: true,
+    allowInsecureAuth: true,
+    onAuth: ({ username, password }, _, done) => done(null, { user: `${username}:${password}` }),
     disabledCommands: ['STARTTLS'],
     disableReverseLookup: true,
     closeTimeout: 100,
-    async onData(stream, { envelope }, done) {
-      const { subject = '', html = '' } = await PostalMime.parse(Buffer.concat(await stream.toArray()))
-      mails.push({ at: new Date(), to: envelope.rcptTo.map(({ address }) => address).join(', '), subject, html })
+    async onData(stream, { envelope, user: login }, done) {
+      const { subject = '', html = '', text = '' } = await PostalMime.parse(Buffer.concat(await stream.toArray()))
+      mails.push({
+        at: new Date(),
+        to: envelope.rcptTo.map(({ address }) => address).join(', '),
+        subject,
+        html,
+        text,
+        login,
+      })
       done()
     },
   })

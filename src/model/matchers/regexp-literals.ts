@@ -1,6 +1,8 @@
 // Rules out most texts by the literals that a pattern requires, which costs a hundredth of a match by the engine.
 // Prometheus' FastRegexMatcher has the same idea. Whatever is not understood here requires nothing.
 
+import { anyCharacter, splitList } from './regexp-list.ts'
+
 type Test = (text: string) => boolean
 
 /** A character that must be there, the alternatives of a group, or undefined for anything else. */
@@ -21,10 +23,13 @@ export function literalsTest(source: string): Test | undefined {
   return anyOf(parse(source), /\(\?[\w-]*i/.test(source))
 }
 
-/** Returns ASCII texts that are in every text that the pattern matches, though maybe in another case. */
-export function requiredLiterals(source: string): readonly string[] {
-  const [only = [], ...others] = parse(source)
-  return others.length === 0 ? literalsIn(only) : []
+/**
+ * Returns the ASCII texts that each alternative of the pattern requires, though maybe in another case. For
+ * `db.eu|web`, these are `[['db', 'eu'], ['web']]`.
+ */
+export function requiredLiterals(source: string): readonly (readonly string[])[] {
+  const heads = source.length > maxLength ? undefined : splitList(source)?.groups.flatMap(({ heads }) => heads)
+  return heads?.map((head) => head.split(anyCharacter)) ?? parse(source).map(literalsIn)
 }
 
 function parse(source: string): Alternatives {

@@ -6,6 +6,7 @@ import { RE2JSSyntaxException, RE2Set } from 're2js'
 import { withoutGroupNames, withRe2jsClassNames } from './regexp-dialect.ts'
 import { RegexpSyntaxError } from './regexp-error.ts'
 import { fastTest } from './regexp-fast-path.ts'
+import { listTest, type RegexpList, splitList } from './regexp-list.ts'
 import { literalsTest } from './regexp-literals.ts'
 import { estimateSize } from './regexp-size.ts'
 
@@ -29,7 +30,7 @@ export class Regexp {
   /** Throws a RegexpSyntaxError with the message of Go's regexp package if the pattern is invalid. */
   constructor(source: string) {
     this.source = source
-    this.#test = fastTest(source) ?? withLiterals(source, withCache(engineTest(anchored(source))))
+    this.#test = fastTest(source) ?? testOfList(source) ?? testByEngine(source)
   }
 
   matches(text: string): boolean {
@@ -47,7 +48,19 @@ export class Regexp {
  */
 export function regexpSize(source: string): number {
   if (fastTest(source) !== undefined) return 0
-  return source.length > maxExaminedLength ? source.length : estimateSize(source)
+  if (source.length > maxExaminedLength) return source.length
+  const list = splitList(source)
+  return list === undefined ? estimateSize(source) : sizeOfList(list)
+}
+
+/** To compare so many characters of heads takes no longer than one instruction of the engine for a short text. */
+const charactersPerInstruction = 100
+
+function sizeOfList({ groups }: RegexpList): number {
+  let size = 0
+  for (const { heads, tail } of groups)
+    size += Math.ceil(`${heads}|`.length / charactersPerInstruction) + estimateSize(tail)
+  return size
 }
 
 /** A pattern that is longer than this is not examined. Its length serves as its size, which is large in any case. */
@@ -82,8 +95,11 @@ const maxParsedAtOnce = 500
 export function isLargeRegexp(sources: readonly string[]): boolean {
   if (sources.length > maxParsedAtOnce) return true
   let size = 0
-  for (const source of sources) size += regexpSize(source)
-  return size > maxParsedSize
+  for (const source of sources) {
+    size += regexpSize(source)
+    if (size > maxParsedSize) return true
+  }
+  return false
 }
 
 /**
@@ -94,7 +110,7 @@ export function isLargeRegexp(sources: readonly string[]): boolean {
 export function validateRegexp(source: string): void {
   // Simple patterns are valid. `isLargeRegexp` does not count them, so a long list of literals would be parsed in the
   // main thread.
-  if (fastTest(source) === undefined) engineTest(source)
+  if ((fastTest(source) ?? testOfList(source)) === undefined) engineTest(source)
 }
 
 /**
@@ -111,6 +127,15 @@ export function compileSearch(source: string): (text: string) => boolean {
  */
 function anchored(source: string): string {
   return `^(?:${source})$`
+}
+
+function testOfList(source: string): Test | undefined {
+  const list = splitList(source)
+  return list && listTest(list, (tail) => fastTest(tail) ?? testByEngine(tail))
+}
+
+function testByEngine(source: string): Test {
+  return withLiterals(source, withCache(engineTest(anchored(source))))
 }
 
 /** Parses a pattern. Throws a RegexpSyntaxError if it is invalid. */

@@ -1,5 +1,6 @@
-// Finds the items whose regular expression may match a label set. Each is filed under three characters that every
-// matching value has, so a search costs as much as the value is long, however many items there are.
+// Finds the items whose regular expression may match a label set. For each of its alternatives, an item is filed under
+// three characters that every matching value has. So a search costs as much as the value is long, however many items
+// there are.
 
 import type { LabelSet } from '../labels/label-set.ts'
 import type { Matcher } from './matcher.ts'
@@ -8,27 +9,48 @@ import { requiredLiterals } from './regexp-literals.ts'
 /** For a longer value, all items of its label are candidates. */
 const maxValueLength = 500
 
+/** Where an item is filed. */
+interface Place {
+  readonly name: string
+  readonly trigrams: ReadonlySet<string>
+  /** How many other items these trigrams had. */
+  readonly load: number
+}
+
 export class TrigramIndex<T> {
   /** By the name of a label, and by trigram. */
   readonly #lists = new Map<string, Map<string, T[]>>()
-  readonly #places = new Map<T, { readonly name: string; readonly trigram: string }>()
+  readonly #places = new Map<T, Place>()
 
-  /** Files an item under the trigram that has the fewest others. Returns false if its matchers require none. */
+  /** Files an item under the trigrams that have the fewest others. Returns false if its matchers require none. */
   add(item: T, matchers: readonly Matcher[]): boolean {
-    let best: { name: string; trigram: string; load: number } | undefined
-    for (const { type, name, value } of matchers) {
-      for (const trigram of type === '=~' ? requiredLiterals(value).flatMap(trigramsOf) : []) {
-        const load = this.#lists.get(name)?.get(trigram)?.length ?? 0
-        if (best === undefined || load < best.load) best = { name, trigram, load }
-      }
-    }
+    const places = matchers.flatMap((matcher) => (matcher.type === '=~' && this.#placeFor(matcher)) || [])
+    const [best] = places.sort((one, other) => one.load - other.load)
     if (best === undefined) return false
     const byTrigram = this.#lists.get(best.name) ?? new Map<string, T[]>()
-    const list = byTrigram.get(best.trigram) ?? []
-    list.push(item)
-    this.#lists.set(best.name, byTrigram.set(best.trigram, list))
+    for (const trigram of best.trigrams) {
+      const list = byTrigram.get(trigram) ?? []
+      list.push(item)
+      byTrigram.set(trigram, list)
+    }
+    this.#lists.set(best.name, byTrigram)
     this.#places.set(item, best)
     return true
+  }
+
+  /** Returns undefined if an alternative requires no trigram. */
+  #placeFor({ name, value }: Matcher): Place | undefined {
+    const byTrigram = this.#lists.get(name)
+    const loadOf = (trigram: string): number => byTrigram?.get(trigram)?.length ?? 0
+    const place = { name, trigrams: new Set<string>(), load: 0 }
+    for (const literals of requiredLiterals(value)) {
+      const required = literals.flatMap(trigramsOf)
+      if (required.length === 0) return undefined
+      const rarest = required.reduce((one, other) => (loadOf(other) < loadOf(one) ? other : one))
+      place.trigrams.add(rarest)
+      place.load += loadOf(rarest)
+    }
+    return place
   }
 
   /** Returns false if it does not have the item. */
@@ -36,9 +58,11 @@ export class TrigramIndex<T> {
     const place = this.#places.get(item)
     const byTrigram = place && this.#lists.get(place.name)
     if (place === undefined || byTrigram === undefined) return false
-    const rest = byTrigram.get(place.trigram)?.filter((each) => each !== item) ?? []
-    if (rest.length > 0) byTrigram.set(place.trigram, rest)
-    else byTrigram.delete(place.trigram)
+    for (const trigram of place.trigrams) {
+      const rest = byTrigram.get(trigram)?.filter((each) => each !== item) ?? []
+      if (rest.length > 0) byTrigram.set(trigram, rest)
+      else byTrigram.delete(trigram)
+    }
     if (byTrigram.size === 0) this.#lists.delete(place.name)
     return this.#places.delete(item)
   }
@@ -54,9 +78,9 @@ export class TrigramIndex<T> {
         if (list !== undefined) found.add(list)
       }
     }
-    const items: T[] = []
-    for (const list of found) for (const item of list) items.push(item)
-    return items
+    const items = new Set<T>()
+    for (const list of found) for (const item of list) items.add(item)
+    return [...items]
   }
 }
 

@@ -1,9 +1,11 @@
 // All scenarios, in the order in which they run. Each of them has rows in docs/performance.md.
 
 import { month } from './month/month-scenario.ts'
+import { openPage } from './page/open-page-scenario.ts'
 import { pageInBrowser } from './page/page-scenario.ts'
 import type { Scenario } from './scenario.ts'
 import { day } from './scenarios/day.ts'
+import { hostLists } from './scenarios/host-lists.ts'
 import { ingest } from './scenarios/ingest.ts'
 import { memory } from './scenarios/memory.ts'
 import { noiseReport } from './scenarios/noise-report.ts'
@@ -19,6 +21,7 @@ export const scenarios: readonly Scenario[] = [
   day(1000),
   ready,
   ...ordinary,
+  ...hostLists,
   ingest,
   reads,
   notificationsDue,
@@ -29,6 +32,7 @@ export const scenarios: readonly Scenario[] = [
   reload,
   memory,
   pageInBrowser,
+  openPage,
   noiseReport,
   month('month-ordinary', 1000),
   month('month-large', 10_000),

@@ -49,7 +49,7 @@ function wholePage(result: BenchResult): string {
     ])
   const ordinary = measuresOf(isOrdinary)
   const { own = [], load = [] } = Object.groupBy(
-    measuresOf((each) => !isOrdinary(each) && !/^(?:memory|page|report|month-.*|storm-.*)$/.test(each.name)),
+    measuresOf((each) => !isOrdinary(each) && !/^(?:memory|page|open-page|report|month-.*|storm-.*)$/.test(each.name)),
     ({ key }) => (key === 'allocated' ? 'own' : 'load'),
   )
   const { ahead = [], level = [], behind = [] } = Object.groupBy(load, standing)
@@ -102,6 +102,10 @@ ${stormSection(result)}
 With 100,000 alerts in 5,000 groups and 10,000 silences, in Chromium with an empty cache. The packaged Alertmanager has no page to compare with.
 
 ${ownTable('page')}
+
+An open page adds this much to the resident memory of a server with 1,000 alerts (\`open-page\`). The other figures of memory are without a page.
+
+${ownTable('open-page')}
 
 ## The report on noisy alerts
 

@@ -5,12 +5,14 @@ import { processIo } from './app/cli/process-io.ts'
 import { isForServer, runCli } from './app/cli/run-cli.ts'
 import { adaptToMemoryLimit } from './app/memory-limit.ts'
 import type { Options } from './app/options.ts'
+import { adoptLocalZone } from './platform/local-zone.ts'
 
 /**
  * Runs the command that the process arguments name, and sets the exit code when the command ends. A link with the name
  * `amtool` runs amtool's commands.
  */
 export async function runProgram(): Promise<void> {
+  adoptLocalZone()
   const [, path = '', ...argv] = process.argv
   const isAmtool = basename(path) === 'amtool'
   const words = isAmtool ? ['amtool', ...argv] : argv

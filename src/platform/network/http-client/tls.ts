@@ -1,6 +1,7 @@
 // Converts tls_config to options for Node's TLS. Files are read for each request, so a rotated certificate takes effect
 // at once.
 
+import { constants } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { isIP } from 'node:net'
@@ -27,6 +28,7 @@ export interface TlsConnectOptions extends NameOptions {
   readonly minVersion?: SecureVersion
   readonly maxVersion?: SecureVersion
   readonly ciphers: string
+  readonly secureOptions: number
   /** Trusts an intermediate certificate that is listed as an authority, even if its root is not listed, like Go. */
   readonly allowPartialTrustChain: true
 }
@@ -111,10 +113,15 @@ function nameOptions(serverName: string): NameOptions {
 }
 
 /**
- * Options that accept the same certificates as Go. OpenSSL's security level 1 allows RSA keys of 1024 bits, but still
- * refuses SHA-1 signatures. The default level 2 would demand 2048 bits.
+ * Options that accept the same servers as Go. OpenSSL's security level 1 allows RSA keys of 1024 bits, but still
+ * refuses SHA-1 signatures. The default level 2 would demand 2048 bits. A server need not offer secure renegotiation
+ * (RFC 5746), because the client never renegotiates.
  */
-const asGo = { allowPartialTrustChain: true, ciphers: 'DEFAULT@SECLEVEL=1' } as const
+const asGo = {
+  allowPartialTrustChain: true,
+  ciphers: 'DEFAULT@SECLEVEL=1',
+  secureOptions: constants.SSL_OP_LEGACY_SERVER_CONNECT | constants.SSL_OP_NO_RENEGOTIATION,
+} as const
 
 /** Node's names of the TLS versions. The keys are Go's names, which the configuration uses. */
 const versions: Readonly<Record<string, SecureVersion>> = {

@@ -75,6 +75,12 @@ export function createServer(
   // Handlers read the body themselves: see BodyReader.
   server.removeAllContentTypeParsers()
   server.addContentTypeParser('*', (_request, _payload, done) => done(null))
+  // They also check its type, in `request.raw`. fastify would refuse some that Go accepts, as with `charset = utf-8`.
+  server.addHook('preParsing', (request, _reply, payload, done) => {
+    const { 'content-type': type = 'application/json' } = request.headers
+    if (type !== 'application/json') request.headers = { 'content-type': 'application/octet-stream' }
+    done(null, payload)
+  })
   server.setErrorHandler(sendError)
 
   const readModel = new ReadModel(deps)

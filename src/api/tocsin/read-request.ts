@@ -32,7 +32,7 @@ export async function readBody(
   format: BodyFormat,
   bodies: BodyReader,
 ): Promise<Parsed<unknown>> {
-  if (request.headers['content-type']?.split(';', 1)[0]?.toLowerCase() !== format.contentType)
+  if (request.raw.headers['content-type']?.split(';', 1)[0]?.trim().toLowerCase() !== format.contentType)
     return { ok: false, response: problemResponse(415, format.wrongType) }
   let decoded: Parsed<unknown> | undefined
   const response = await bodies.withBody(request, (body) => {

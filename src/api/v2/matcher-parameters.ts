@@ -12,6 +12,9 @@ import type { MatcherTexts } from './parse-matcher-texts.ts'
 
 export type ParserDeps = Pick<ApiDeps, 'options' | 'parseMatcherTexts'>
 
+/** Each costs time for every alert. It equals the limit of a silence, whose preview is such a query. */
+const maxFilters = 1000
+
 /** The parameters by which lists of alerts are filtered. */
 export const alertParameters = {
   filter: w.repeated(w.text, 'A matcher such as `team=~"web|shop"`. Alerts must match all of them.'),
@@ -52,6 +55,10 @@ async function parseTexts(
   messagePrefix = '',
 ): Promise<Parsed<readonly Matcher[]>> {
   const { texts, mode } = input
+  if (texts.length > maxFilters) {
+    const message = `a query can have at most ${maxFilters} matchers: list the values of a label in one regular expression`
+    return { ok: false, response: errorResponse(400, messagePrefix + message) }
+  }
   if (!isLargeRegexp(texts)) return parseParameter(() => texts.map((text) => parseMatcher(text, mode)), messagePrefix)
   const result = await parseMatcherTexts(input)
   if ('error' in result) return { ok: false, response: errorResponse(400, messagePrefix + result.error) }

@@ -17,12 +17,10 @@ import type { Timestamp } from '../../../model/time/instant.ts'
 import { parseTimestamp } from '../../../model/time/timestamp.ts'
 import { errorResponse, type Parsed, type ParseFailure, problemResponse } from '../../response/api-response.ts'
 import { invalidBody } from '../json-body.ts'
+import { findExceededLimit } from './silence-limits.ts'
 
 const silenceFields = keysByLowerCase(['id', 'matchers', 'startsAt', 'endsAt', 'createdBy', 'comment', 'annotations'])
 const matcherFields = keysByLowerCase(['name', 'value', 'isRegex', 'isEqual'])
-
-/** Each costs time for every alert. People use a dozen at most. A stored silence, or one from a peer, may have more. */
-const maxMatchers = 1000
 
 /** encoding/json first decodes a silence into an anonymous struct, which Go's error messages describe by this text. */
 const firstStruct = 'value of type struct { ID string "json:\\"id,omitempty\\"" }'
@@ -34,10 +32,8 @@ const firstStruct = 'value of type struct { ID string "json:\\"id,omitempty\\"" 
 export function parsePostedSilence(body: unknown): Parsed<SilenceInput> {
   if (body !== null && !isJsonObject(body)) return invalidBody('silence', unmarshalTypeError(body, firstStruct))
   const silence = withExactKeys(body ?? {}, silenceFields)
-  if (Array.isArray(silence.matchers) && silence.matchers.length > maxMatchers) {
-    const message = `a silence can have at most ${maxMatchers} matchers: list the values of a label in one regular expression`
-    return { ok: false, response: errorResponse(400, message) }
-  }
+  const exceeded = findExceededLimit(silence)
+  if (exceeded !== undefined) return { ok: false, response: errorResponse(400, exceeded) }
   const typeError = findTypeError(silence)
   if (typeError !== undefined) return invalidBody('silence', typeError)
 

@@ -5,6 +5,7 @@ import type { MatcherInput } from '../../../alerting/silences/silence-rules.ts'
 import { invalid, type Parsed } from '../../../api/response/api-response.ts'
 import { jsonBody } from '../../../api/tocsin/read-request.ts'
 import type { BodyFormat } from '../../../api/tocsin/tocsin-route.ts'
+import { findExceededLimit } from '../../../api/v2/silences/silence-limits.ts'
 import type { Location } from '../../../formats/go/time/location.ts'
 import { type Duration, day, type Instant, minute } from '../../../model/time/instant.ts'
 import { readTypedDuration } from '../../../model/time/typed-duration.ts'
@@ -28,6 +29,8 @@ export const scheduleBody: BodyFormat = {
 }
 
 export function parseSchedule(body: WirePostableSchedule, now: Instant): Parsed<ScheduleDraft> {
+  const exceeded = findExceededLimit(body)
+  if (exceeded !== undefined) return invalid(exceeded)
   const recurrence = parseRecurrence(body, now)
   if (!recurrence.ok) return recurrence
   const { createdBy, comment, annotations = {} } = body

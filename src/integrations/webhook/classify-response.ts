@@ -5,6 +5,7 @@ import { parseResponseJson } from '../../platform/network/http-client/response-o
 import type { HttpResponse } from '../../platform/network/network.ts'
 import type { SendResult } from '../contract.ts'
 import { classifyByStatus, excerpt } from '../http/classify-response.ts'
+import { findRobotError, temporaryCodes } from './robot-errors.ts'
 import type { WebhookConfig } from './schema.ts'
 
 const byStatus = classifyByStatus()
@@ -24,12 +25,12 @@ interface Conditions {
 const robots: Readonly<Record<string, { readonly field: string } & Pick<Conditions, 'retry' | 'retryText'>>> = {
   dingtalk: {
     field: 'errcode',
-    retry: { json: { errcode: [-1, 90002, 90018, 130101, 410100, 660026], status: 1111 } },
+    retry: { json: { errcode: temporaryCodes.dingtalk, status: 1111 } },
     retryText: '',
   },
   feishu: {
     field: 'code',
-    retry: { json: { code: [11232, 11233, 11247, 230020, 99991400] } },
+    retry: { json: { code: temporaryCodes.feishu } },
     retryText: 'too many request',
   },
 }
@@ -44,7 +45,10 @@ function conditionsOf({ response, signingScheme }: WebhookConfig): Conditions | 
 export function classifyWebhookResponse(response: HttpResponse, config: WebhookConfig): SendResult {
   const result = byStatus(response)
   const conditions = conditionsOf(config)
-  if (conditions === undefined) return result
+  if (conditions === undefined) {
+    const robotError = result.sent ? findRobotError(response.body) : undefined
+    return robotError ? failureInBody(response, robotError.isTemporary) : result
+  }
   const document = parseResponseJson(response.body)
   const has = ([path, wanted]: readonly [string, JsonValue]): boolean =>
     [wanted].flat().some((value) => String(value) === String(valueAt(document, path)))
@@ -54,6 +58,10 @@ export function classifyWebhookResponse(response: HttpResponse, config: WebhookC
   if (!result.sent) return { ...result, retry: result.retry || isTemporary }
   if (response.body.includes(conditions.successText) && Object.entries(conditions.success.json ?? {}).every(has))
     return result
+  return failureInBody(response, isTemporary)
+}
+
+function failureInBody(response: HttpResponse, isTemporary: boolean): SendResult {
   const error = `the response with status ${response.status} reports no success: ${excerpt(response.body) || 'it has no body'}`
   return { sent: false, retry: isTemporary, reason: isTemporary ? 'serverError' : 'clientError', error }
 }
@@ -62,6 +70,8 @@ export function classifyWebhookResponse(response: HttpResponse, config: WebhookC
 export function adviseOnWebhook({ status, body }: HttpResponse, config: WebhookConfig): string | undefined {
   if (/sign not match|sign match fail/.test(body))
     return "set signing_scheme to dingtalk or feishu, and signing_secret or signing_secret_file to the robot's secret; check the clock, too"
+  const robotError = conditionsOf(config) === undefined ? findRobotError(body) : undefined
+  if (robotError) return robotError.advice
   if (status !== 400 || config.body != null || config.payload != null) return undefined
   if (/^(?:no_text|invalid_payload|missing_text_or_fallback_or_attachments)$/.test(body))
     return 'this is a webhook of Slack: use slack_configs, with the URL in api_url'

@@ -6,6 +6,7 @@ import { formatGoDuration } from '../../model/time/duration.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { abortReason } from '../../platform/network/abort-reason.ts'
+import { parseResponseObject } from '../../platform/network/http-client/response-object.ts'
 import type { HttpFailure, HttpRequest, HttpResponse } from '../../platform/network/network.ts'
 import { secretsOfUrl } from '../../platform/network/secrets/find-secrets.ts'
 import { redact } from '../../platform/network/secrets/redact.ts'
@@ -98,7 +99,7 @@ export async function sendOnce<C extends EntryConfig>(
     const error = redact(quoted.sent ? result.error : quoted.error, secrets)
     const advice = handling.advise?.(response, attempt.config) ?? adviceFor(response, attempt.config)
     const advised = { ...result, error: advice === undefined ? error : `${error.trimEnd()}; ${advice}` }
-    const isInMilliseconds = response.status === 429 && countsMilliseconds(request, handling.name)
+    const isInMilliseconds = response.status === 429 && countsMilliseconds(request, response)
     const after = isInMilliseconds && result.after && Math.ceil(result.after / second / second) * second
     return { result: after ? { ...advised, after } : advised, response }
   } finally {
@@ -109,10 +110,14 @@ export async function sendOnce<C extends EntryConfig>(
 /**
  * Whether `Retry-After` is in milliseconds. Discord's API has that before version 8, and so for the URLs without a
  * version that it hands out (discord/discord-api-docs#2360). Slack's integration and webhooks post to such URLs too.
+ * A proxy in front of Discord counts seconds (discord/discord-api-docs#1463), so the body must be Discord's own.
  */
-function countsMilliseconds({ url }: HttpRequest, integration: string): boolean {
-  if (/\/api\/v(?:[89]|\d\d)\//.test(url)) return false
-  return integration === 'discord' || /\/api\/(?:v\d\/)?webhooks\/\d+\//.test(url)
+function countsMilliseconds({ url }: HttpRequest, { body, headers }: HttpResponse): boolean {
+  const { retry_after: inBody, global, message } = parseResponseObject(body) ?? {}
+  if (typeof inBody !== 'number' || (global ?? message) === undefined) return false
+  const inHeader = Number(headers['retry-after'])
+  // A header of 2 beside 1.618 or 1618 in the body is in seconds.
+  return /\/api\/(?:v[1-7]\/)?webhooks\/\d+\//.test(url) && (inHeader === inBody || inHeader > inBody + 1)
 }
 
 function secretsOf(request: HttpRequest): readonly string[] {

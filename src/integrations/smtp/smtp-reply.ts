@@ -19,9 +19,17 @@ export function isPermanent({ status, text }: SmtpReply): boolean {
   return status >= 500 && !(status === 552 && /\b5\.5\.3\b|too many recipients/i.test(text))
 }
 
-/** Whether the server refuses this client for good, because it is on a block list. */
+/**
+ * Whether the server refuses this machine for good, as in `554 Client host [192.0.2.1] blocked`. A blocked sender,
+ * recipient or attachment is another matter, and so is the unknown user `block@example.org`.
+ */
 export function isBlocked({ status, text }: SmtpReply): boolean {
-  return status >= 500 && /block|blacklist|spamhaus|\brbl\b/i.test(text)
+  const words = text.replace(/\S{1,64}@\S*/g, '')
+  if (status < 500 || /\b(?:content|attachment|urls?|account|mailbox|authenticat\w+)\b/i.test(words)) return false
+  const namesList = /\b(?:(?:block|black|deny)[ -]?list|spamhaus|spamcop|rbl\b|dnsbl\b)/i.test(words)
+  if (!namesList && !/\b(?:blocked|banned|poor reputation)\b/i.test(words)) return false
+  const namesMachine = /\b(?:client|host|ip|network|\d{1,3}(?:\.\d{1,3}){3})\b/i.test(words)
+  return namesMachine || !/\b(?:sender|recipient|user|address|domain|message|mail)(?![.\w-]\w)/i.test(words)
 }
 
 /**

@@ -60,8 +60,22 @@ describe('Retry-After', () => {
     ['a webhook to Discord', webhook('a', hook), 2],
     ['version 10 of Discord', { name: 'a', discord_configs: [{ webhook_url: hook.replace('api', 'api/v10') }] }, 60],
   ])('of 1618 from %s has the right unit', async (_, receiver, seconds) => {
-    const refusal = { status: 429, headers: { 'retry-after': '1618' } }
+    const refusal = { status: 429, headers: { 'retry-after': '1618' }, body: '{"global":false,"retry_after":1618}' }
     await using server = await afterOneRefusal([receiver, { name: 'b' }], refusal)
+    await server.until(61)
+    expect(server.accepted[0]).toMatch(new RegExp(`^${seconds} `))
+  })
+
+  test.each([
+    ["Cloudflare's page", '<!doctype html>error code: 1015', 30],
+    ["Cloudflare's ban", '{"code":0,"message":"You are being blocked from accessing our API temporarily"}', 30],
+    ["a proxy's empty response", '', 30],
+    ['a body with the same time in seconds', '{"global":false,"retry_after":29.5}', 30],
+    ['a body with the same time in milliseconds', '{"global":false,"retry_after":29500}', 30],
+    ['a body with a thousandth of it', '{"global":false,"retry_after":0.03}', 1],
+  ])("of 30 at Discord's URL with %s has the right unit", async (_, body, seconds) => {
+    const refusal = { status: 429, headers: { 'retry-after': '30' }, body }
+    await using server = await afterOneRefusal([webhook('a', hook), { name: 'b' }], refusal)
     await server.until(61)
     expect(server.accepted[0]).toMatch(new RegExp(`^${seconds} `))
   })

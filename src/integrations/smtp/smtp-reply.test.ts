@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest'
+import { isBlocked, parseReply } from './smtp-reply.ts'
+
+test.each([
+  ['554 5.7.1 Service unavailable; Client host [192.0.2.1] blocked using zen.spamhaus.org', true],
+  ['550 5.7.606 Access denied, banned sending IP [192.0.2.1]', true],
+  ['554 mail.example.org: you are blacklisted', true],
+  ['550 5.7.1 Mail from 192.0.2.1 refused, see our DNSBL', true],
+  ['421 4.7.0 Your IP is blocked for now', false],
+  ['550 5.1.1 <blocked@example.org>: Recipient address rejected: User unknown', false],
+  ['554 5.7.1 <ops@blockchain.example>: Relay access denied', false],
+  ['554 mx.blockworks.example No SMTP service here', false],
+  ['550 5.7.1 Sender address is blocked', false],
+  ['552 5.7.0 This message was blocked because its content presents a potential security issue', false],
+  ['554 5.7.1 The message has a URL that is on a blacklist', false],
+  ['530 5.7.0 Client blocked: authentication required', false],
+])('whether "%s" blocks this machine', (text, expected) => {
+  expect(isBlocked(parseReply(text))).toBe(expected)
+})

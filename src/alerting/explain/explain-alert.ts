@@ -21,11 +21,13 @@ import { groupLabelsFor, matchRoutes, type Route } from '../routing/route.ts'
 import { type RouteTrace, traceRoutes } from '../routing/trace-routes.ts'
 import { type Flushes, type Forecast, Forecaster, firstFlushFrom } from './forecast.ts'
 import { flushesOf } from './group-forecast.ts'
+import { type MissedInhibition, missedInhibitions } from './missed-inhibitions.ts'
 
 /** Why receivers are or are not notified of an alert. */
 export interface AlertExplanation {
   readonly routes: RouteTrace
   readonly groups: readonly ExplainedGroup[]
+  readonly missedInhibitions: readonly MissedInhibition[]
 }
 
 /** A group that contains the explained alert, or that would be created for it. */
@@ -102,6 +104,7 @@ export function explainAlert(labels: LabelSet, at: Instant, context: FlushContex
   return {
     routes: traceRoutes(root, alert.labels),
     groups: matchRoutes(root, alert.labels).map((route) => explainGroup(alert, route, { ...context, now, at })),
+    missedInhibitions: missedInhibitions(alert.labels, at, context),
   }
 }
 

@@ -18,6 +18,9 @@ interface IndexedRule {
   readonly sources: SourceIndex
 }
 
+/** Keeps an explanation from blocking the event loop. */
+const maxComparedSources = 3000
+
 export interface Inhibition {
   /** The alert that inhibits the other one. */
   readonly source: Fingerprint
@@ -95,6 +98,17 @@ export class Inhibitor {
       }
     }
     return source === undefined ? undefined : { source, rule: first }
+  }
+
+  /** Yields the sources that would inhibit an alert if their rules had no `equal`. In a storm, yields only some. */
+  *sourcesIgnoringEqual(labels: LabelSet, at: Instant): Generator<{ rule: InhibitRule; source: Fingerprint }> {
+    const share = Math.ceil(maxComparedSources / this.#sourceIndexes.length)
+    for (const index of this.#sourceIndexes) {
+      for (const sources of index.candidatesIgnoringEqual(labels, share)) {
+        const source = sources.sourceFor(labels, at, this.#waitsForCauseUntil)
+        if (source !== undefined) yield { rule: sources.rule, source }
+      }
+    }
   }
 
   /**

@@ -47,6 +47,12 @@ export class SourceIndex {
     return this.#byValues.get(labels.valueKey(this.#equal))?.byTarget.candidates(labels) ?? none
   }
 
+  /** Like `candidates`, whatever their values in the `equal` labels. Stops after `limit` values or results. */
+  candidatesIgnoringEqual(labels: LabelSet, limit: number): Iterable<RuleSources> {
+    const some = this.#byValues.values().take(limit)
+    return some.flatMap(({ byTarget }) => byTarget.candidates(labels)).take(limit)
+  }
+
   dropResolved(now: Instant): void {
     for (const [values, { byRule }] of this.#byValues) {
       for (const sources of byRule.values()) {

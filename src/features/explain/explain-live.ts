@@ -8,7 +8,7 @@ import { isUnconfirmed } from '../../model/extension.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import type { ExplainDeps, Findings, Subject } from './explain-deps.ts'
 import { explainFromHistory } from './explain-from-history.ts'
-import { refusedPartsSummary } from './explanation-text.ts'
+import { missedInhibitionText, refusedPartsSummary } from './explanation-text.ts'
 import { hypotheticalOutcomes, type LiveContext, laterOutcomes, presentOutcomes } from './live-outcomes.ts'
 import { mergeEnded, mergeFiring } from './merge-outcomes.ts'
 import { defined } from './outcome.ts'
@@ -40,6 +40,11 @@ export async function explainLive(
       ...deps.sections.map((section) => section.explain(labels, at)),
       {
         sentences: alert && !endedAt && isUnconfirmed(alert, clock.now()) ? [unconfirmedSentence(alert, context)] : [],
+      },
+      {
+        sentences: endedAt
+          ? []
+          : [...new Set(explained.missedInhibitions.map((each) => missedInhibitionText(labels, each)))],
       },
       { sentences: refusedPartsSummary(labels, parts) },
     ],

@@ -1,5 +1,6 @@
 // The explanation of an alert as plain text, for the command line and the API.
 
+import type { MissedInhibition } from '../../alerting/explain/missed-inhibitions.ts'
 import type { PartStatus } from '../../model/events/event.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { matchAll } from '../../model/matchers/matcher.ts'
@@ -62,4 +63,14 @@ export function refusedPartsSummary(labels: LabelSet, parts: readonly PartStatus
       ({ name, inForce }) =>
         `The part ${name} was refused, so ${inForce === 'none' ? 'nothing of it' : 'its last good version'} is in force.`,
     )
+}
+
+/** Says which labels of `equal` keep a firing source from inhibiting the alert with these labels. */
+export function missedInhibitionText(labels: LabelSet, { source, differing }: MissedInhibition): string {
+  const valueIn = (set: LabelSet, name: string): string => (set.has(name) ? JSON.stringify(set.get(name)) : 'missing')
+  const differences = differing.map(
+    (name) => `${name} is ${valueIn(labels, name)} here, and ${valueIn(source, name)} there`,
+  )
+  const name = source.get('alertname') || 'A source'
+  return `${name} fires, but does not inhibit this alert because of its rule's equal: ${differences.join('; ')}.`
 }

@@ -9,13 +9,14 @@ import { Location } from '../../formats/go/time/location.ts'
 import { parseTime } from '../../formats/go/time/parse-time.ts'
 import { errorMessage } from '../../model/error-message.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
-import { type MatcherMode, parseMatcher } from '../../model/matchers/matcher-parser.ts'
+import { type MatcherMode, parseMatcher, parseMatchers } from '../../model/matchers/matcher-parser.ts'
 import { hour } from '../../model/time/instant.ts'
 import { AmbiguousTimeError, readTypedTime, type TimeSetting } from '../../model/time/typed-time.ts'
 import { CommandLineError } from '../../platform/command-line/command-line.ts'
 import { readDuration } from '../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../platform/event-loop/clock.ts'
 import { readFeatures } from '../options/features.ts'
+import type { Invocation } from './command.ts'
 import { localTimes } from './output/output-format.ts'
 
 /** The grammar of matchers that --enable-feature selects. */
@@ -24,13 +25,35 @@ export function matcherMode(flags: { readonly 'enable-feature': string }): Match
 }
 
 /**
- * If the first operand is not a matcher, it is the name of an alert. Returns the operands with a matcher in its place:
- * `alertname="NAME"`.
+ * Returns the texts of the matchers. An operand may have several, as in `{job="node",team="db"}`, and the first may be
+ * the name of an alert. Throws a CommandLineError if that name looks like a matcher with a mistake. As `amtool`, which
+ * accepts any name, it only warns.
  */
-export function withAlertName(operands: readonly string[], mode: MatcherMode): readonly string[] {
-  const [first, ...rest] = operands
-  if (first === undefined || isMatcher(first, mode)) return operands
-  return [`alertname=${goQuote(first)}`, ...rest]
+export function withAlertName(
+  operands: readonly string[],
+  mode: MatcherMode,
+  caller?: Pick<Invocation, 'isAmtool' | 'io'>,
+): readonly string[] {
+  return operands.flatMap((text, index) => {
+    const matchers = isMatcher(text, mode) ? [text] : matchersIn(text, mode)
+    if (matchers.length > 0) return matchers
+    if (index > 0) return text
+    const byName = `alertname=${goQuote(text)}`
+    if (!/[=~{]/.test(text)) return byName
+    const problem = `${text} is no valid matcher, such as instance="db-1" or job=~"db.*"`
+    if (!caller?.isAmtool) throw new CommandLineError(`${problem}. For an alert with this name, write ${byName}`)
+    caller.io.stderr(`amtool: warning: ${problem}, so it is read as the name of an alert\n`)
+    return byName
+  })
+}
+
+/** Returns none if the text is no list of matchers. */
+function matchersIn(text: string, mode: MatcherMode): readonly string[] {
+  try {
+    return parseMatchers(text, mode).map(String)
+  } catch {
+    return []
+  }
 }
 
 function isMatcher(text: string, mode: MatcherMode): boolean {

@@ -1,6 +1,6 @@
 // Computes the end of a silence from the flags of `silence add` and `silence update`.
 
-import { readTypedDuration } from '../../model/time/typed-duration.ts'
+import { mayMeanMonths, readTypedDuration } from '../../model/time/typed-duration.ts'
 import { CommandLineError } from '../../platform/command-line/command-line.ts'
 import { SystemClock } from '../../platform/event-loop/clock.ts'
 import { readTime, wireTime } from './read-arguments.ts'
@@ -29,6 +29,10 @@ export function endOfSilence(period: {
 export function afterStart({ startsAt, duration }: { readonly startsAt: string; readonly duration: string }): string {
   const length = readTypedDuration(duration) ?? 0
   if (length > 0) return wireTime(Date.parse(startsAt) + length)
+  if (mayMeanMonths(duration))
+    throw new CommandLineError(
+      `--duration: the M in "${duration}" is ambiguous: write 1m for a minute, or 30d for a month`,
+    )
   throw new CommandLineError(`--duration: "${duration}" is not a duration above zero, such as 30m, 1h30m or 2d`)
 }
 

@@ -15,11 +15,17 @@ const units: readonly (readonly [names: RegExp, length: Duration])[] = [
 /** The longest duration that Go has. */
 const maxDuration: Duration = 292 * 365 * day
 
+/** Whether a text has a capital `M` that may mean months, as in Grafana. In `1H30M`, it cannot. */
+export function mayMeanMonths(typed: string): boolean {
+  return /^\s*(?:\d+ *[yY][a-z]* *)?[\d.,]+ *M(?![a-zA-Z])/.test(typed)
+}
+
 /**
  * Reads a text such as `90m`, `2 days`, `1 h 30 min`, `1.5h` or `1h30`. Larger units come first. Returns undefined for
  * anything else, such as a number without a unit, which may mean minutes or hours.
  */
 export function readTypedDuration(typed: string): Duration | undefined {
+  if (mayMeanMonths(typed)) return undefined
   const text = typed
     .trim()
     .toLowerCase()

@@ -26,14 +26,14 @@ export const alertAdd = defineCommand({
     }),
     annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation. Repeatable.' }),
   },
-  run: async ({ flags, operands, io, asksForJson }) => {
+  run: async ({ flags, operands, io, isAmtool, asksForJson }) => {
     const mode = matcherMode(flags)
     const now = new SystemClock().now()
     const endsAt = readTime('end', flags.end)
     // The server takes the end for a missing start, even if the end is in the future.
     const startsAt = readPastTime('start', flags.start) ?? (Date.parse(endsAt ?? '') > now ? wireTime(now) : undefined)
     const alert: WirePostableAlert = {
-      labels: readPairs(withAlertName(operands, mode), { what: 'labels', mode }),
+      labels: readPairs(withAlertName(operands, mode, { isAmtool, io }), { what: 'labels', mode }),
       annotations: readPairs(flags.annotation, { what: 'annotations', mode }),
       ...(startsAt !== undefined && { startsAt }),
       ...(endsAt !== undefined && { endsAt }),

@@ -24,9 +24,9 @@ export const alertQuery = defineCommand({
     unprocessed: toggle({ short: 'u', help: 'List alerts that have not been processed yet.' }),
     receiver: text({ short: 'r', placeholder: 'REGEXP', help: 'List only alerts for these receivers.' }),
   },
-  run: async ({ flags, operands, io }) => {
+  run: async ({ flags, operands, io, isAmtool }) => {
     const { active, inhibited, silenced, unprocessed, receiver } = flags
-    const filters = withAlertName(operands, matcherMode(flags))
+    const filters = withAlertName(operands, matcherMode(flags), { isAmtool, io })
     const parameters: Parameters = [
       ['active', active || !(inhibited || silenced || unprocessed)],
       ['inhibited', inhibited],

@@ -36,9 +36,9 @@ export const silenceAdd = defineCommand({
     comment: text({ short: 'c', placeholder: 'COMMENT', help: 'Comment, such as the reason for the silence.' }),
     annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation. Repeatable.' }),
   },
-  run: async ({ flags, operands, io, asksForJson }) => {
+  run: async ({ flags, operands, io, isAmtool, asksForJson }) => {
     const mode = matcherMode(flags)
-    const matchers = withAlertName(operands, mode).map((each) => readMatcher(each, mode))
+    const matchers = withAlertName(operands, mode, { isAmtool, io }).map((each) => readMatcher(each, mode))
     if (matchers.length === 0) throw new CommandLineError('no matchers specified')
     const startsAt = readTime('start', flags.start) ?? wireTime(new SystemClock().now())
     const endsAt = endOfSilence({ startsAt, end: flags.end, duration: flags.duration })

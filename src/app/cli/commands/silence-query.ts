@@ -31,8 +31,10 @@ export const silenceQuery = defineCommand({
       help: 'List only silences that expire within this time or, with --expired, have expired within it.',
     }),
   },
-  run: async ({ flags, operands, io }) => {
-    const filters = withAlertName(operands, matcherMode(flags)).map((filter) => ['filter', filter] as const)
+  run: async ({ flags, operands, io, isAmtool }) => {
+    const filters = withAlertName(operands, matcherMode(flags), { isAmtool, io }).map(
+      (filter) => ['filter', filter] as const,
+    )
     await using api = await connect({ flags, io })
     const silences = await api.get<readonly WireSilence[]>('api/v2/silences', 'list', filters)
     const now = new SystemClock().now()

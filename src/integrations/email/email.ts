@@ -187,7 +187,7 @@ function credentialsOf({ config, readFile }: Pick<RequestInput<EmailConfig>, 'co
 function parseAddresses(option: string, text: string): readonly Address[] {
   if (/^[\s,]*$/.test(text))
     throw new IntegrationError(
-      `${option} is empty after templating; check that the alerts have the labels that it uses, or give it a default with "or"`,
+      `${option} is empty after templating; check that the alerts have the labels that it uses, or give it a default with "or". .CommonLabels lacks a label in which the alerts of a group differ, so add that label to group_by`,
     )
   try {
     return parseAddressList(text)

@@ -3,7 +3,7 @@
 
 import { partsOf, secretsIn } from '../../platform/network/secrets/find-secrets.ts'
 import { redact, redacted } from '../../platform/network/secrets/redact.ts'
-import { TemplateError } from '../../platform/template/template-error.ts'
+import { harmlessReason, TemplateError } from '../../platform/template/template-error.ts'
 import { IntegrationError, type SendResult } from '../contract.ts'
 import type { Renderers } from '../rendering/renderers.ts'
 
@@ -44,7 +44,7 @@ export class AttemptSecrets {
       } catch (error) {
         if (!(error instanceof TemplateError) || !this.#all().has(template)) throw error
         const place = /^template: [^:]*:\d+(?::\d+)?: /.exec(error.message)?.[0] ?? ''
-        throw new IntegrationError(`${place}${redacted}`)
+        throw new IntegrationError(`${place}${harmlessReason(error) ?? redacted}`)
       }
     }
   }

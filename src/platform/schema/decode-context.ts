@@ -59,6 +59,8 @@ export class DecodeContext {
   readonly diagnostics: Diagnostics
   /** The texts that contain templates. A later check renders them with sample data. */
   readonly templates: ScalarNode[] = []
+  /** The same for URLs, which no message may quote. */
+  readonly secretTemplates: ScalarNode[] = []
   /** The texts of matchers, with what they were read as. A later check looks for slips in them. */
   readonly matchers: { readonly range: Range; readonly parsed: readonly Matcher[] }[] = []
   /** The files that will be read later, such as those that contain passwords. */

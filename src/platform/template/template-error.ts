@@ -24,3 +24,11 @@ export class TemplateError extends Error {
     this.column = place.column
   }
 }
+
+/**
+ * Returns the reason of an error in a template that is a secret, such as a URL. Undefined if the reason may quote the
+ * template's text. A field's name is shown if it has the form of one, as `Labels` has.
+ */
+export function harmlessReason({ message }: TemplateError): string | undefined {
+  return /can't evaluate field [A-Za-z_]+ in type [\w.*[\]]+$|index out of range/.exec(message)?.[0]
+}

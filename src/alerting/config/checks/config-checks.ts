@@ -12,13 +12,14 @@ import { checkCopies, checkHeaderTemplates } from './headers.ts'
 import { checkInhibitRules } from './inhibit-rules.ts'
 import { checkEqualIntervals, checkMissedPeriods, checkRepeatIntervals, checkTimeIntervals } from './intervals.ts'
 import { checkJsonBodies } from './json-bodies.ts'
+import { checkLabelNames } from './label-names.ts'
 import { checkMatcherSlips } from './matcher-slips.ts'
 import { checkReceiversInUse } from './receivers-in-use.ts'
 import { checkRetiredServices } from './retired-services.ts'
 import { checkRotationOrder } from './rotation-order.ts'
 import { checkRoutes } from './routes.ts'
 import { checkIgnoredIntervals, checkLoneShifts, checkShiftGaps } from './shift-gaps.ts'
-import { checkEmptyResolved, checkMissingDots, checkTemplates } from './templates.ts'
+import { checkEmptyResolved, checkMissingDots, checkTemplates, checkUrlTemplates } from './templates.ts'
 import { checkUnusableHeaders, checkUnusableValues } from './unusable-values.ts'
 import { checkChannels, checkPlaceholders } from './values.ts'
 
@@ -46,8 +47,13 @@ export const checksOfText: readonly ConfigCheck[] = [
 
 const allChecks: readonly ConfigCheck[] = [...checksOfText, checkFiles, checkTemplatePatterns]
 
+/** The hints that a server logs, too, because their mistakes can hide alerts. */
+const loggedHintChecks: readonly ConfigCheck[] = [checkLabelNames]
+
 /** The findings of these are guesses, and fail no `--strict`. */
 const hintChecks: readonly ConfigCheck[] = [
+  ...loggedHintChecks,
+  checkUrlTemplates,
   checkCommonValues,
   checkEmptyResolved,
   checkMatcherSlips,
@@ -81,7 +87,7 @@ export async function findWarnings(checked: CheckedConfig, checks = allChecks): 
   const warnings: Problem[] = []
   // A value is decoded several times if aliases refer to it, or if it is in the overlay.
   const seen = new Set<string>()
-  for (const check of checked.hasHints ? [...checks, ...hintChecks] : checks) {
+  for (const check of [...checks, ...(checked.hasHints ? hintChecks : loggedHintChecks)]) {
     if (checked.isBounded && checked.isForStart && slowChecks.includes(check)) continue
     const isKept = slowChecks.includes(check) && checked.maxWarnings === undefined
     for await (const finding of isKept ? await findOnce(check, checked) : check(checked)) {

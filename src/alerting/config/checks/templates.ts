@@ -11,7 +11,7 @@ import type { Range, ScalarNode } from '../../../platform/schema/yaml/yaml-node.
 import { Budget } from '../../../platform/template/budget.ts'
 import { templateDataFromJson } from '../../../platform/template/data-from-json.ts'
 import { sampleData } from '../../../platform/template/sample-data.ts'
-import { TemplateError } from '../../../platform/template/template-error.ts'
+import { harmlessReason, TemplateError } from '../../../platform/template/template-error.ts'
 import type { ConfigFile } from '../schema/config-schema.ts'
 import { faultyName, templateHint } from '../template-hints.ts'
 import type { CheckedConfig } from './config-check.ts'
@@ -52,6 +52,21 @@ export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Fi
       message: `this template fails${status === 'resolved' ? ' when all alerts are resolved' : ''}: ${reason}`,
       hint: templateHint(reason, config.templateSet),
     }
+  }
+}
+
+/** Finds a URL whose template fails. Its findings are hints, and do not quote the URL. */
+export function* checkUrlTemplates({ context, config, now }: CheckedConfig): Generator<Finding> {
+  const samples = samplesAt(now).slice(0, 1)
+  for (const { text, range } of context.secretTemplates) {
+    const failure = firstFailure(samples, ({ data }) => config.templateSet.renderText(text, data, now))
+    const reason = failure && harmlessReason(failure.error)
+    if (reason)
+      yield {
+        range,
+        message: `the template of this URL fails: ${reason}`,
+        hint: templateHint(reason, config.templateSet),
+      }
   }
 }
 

@@ -37,6 +37,7 @@ const hints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     slack_webhook_url: 'Use slack_api_url.',
     smtp_host: 'Use smtp_smarthost, with the port: smtp_smarthost: mail.example.org:587.',
     smtp_port: 'Write it as a part of smtp_smarthost: smtp_smarthost: mail.example.org:587.',
+    tls_config: 'For mail, use smtp_tls_config. For other integrations, write it below http_config.',
     smtp_to: 'Write the recipients as to in email_configs.',
   },
   'a receiver': {
@@ -148,6 +149,7 @@ export function createKeyHint(): KeyHint {
     const hint =
       Object.hasOwn(hints, object) && Object.hasOwn(hints[object] ?? {}, key) ? hints[object]?.[key] : undefined
     if (hint !== undefined) return hint
+    if (known.includes(`smtp_${key}`)) return `For mail, use smtp_${key}.`
     if (known.includes('http_config') && httpKeys.includes(key)) return inHttpConfig(key)
     const nearest = nearestName(key, known)
     if (nearest !== undefined) return `Did you mean "${nearest}"?`

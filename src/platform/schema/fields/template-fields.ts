@@ -77,6 +77,7 @@ export const templateUrl: Field<Secret | undefined> = {
 }
 
 function checkTemplate(node: ContentNode, value: string, context: DecodeContext): void {
+  if (node.kind === 'scalar') context.secretTemplates.push(node)
   if (syntaxProblem(value, 'go') === undefined) return
   const hint =
     "A URL can use data such as .Status and .GroupLabels, and Go's own functions. In a url_file, all functions work."

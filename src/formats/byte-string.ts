@@ -1,9 +1,11 @@
 // Byte strings: strings with one character for each byte. Go's strings are bytes, and Node.js reads and writes HTTP
 // headers in this form.
 
-/** Returns the bytes of a text in UTF-8. */
+import { bytesOf } from './go/text/go-string.ts'
+
+/** Returns the bytes of a text in UTF-8, or those of a Go string. */
 export function toByteString(text: string): string {
-  return /\P{ASCII}/u.test(text) ? Buffer.from(text, 'utf8').toString('latin1') : text
+  return /\P{ASCII}/u.test(text) ? Buffer.from(bytesOf(text)).toString('latin1') : text
 }
 
 /** Reads bytes as UTF-8. Invalid sequences become U+FFFD. */

@@ -1,6 +1,6 @@
 // Reads files to which the options of integrations refer.
 
-import { readTextFile } from '../platform/read-text-file.ts'
+import { readFileKeepingBytes } from '../platform/read-text-file.ts'
 import { IntegrationError } from './contract.ts'
 
 /** See RequestInput.readFile. */
@@ -11,7 +11,7 @@ export async function readOptionFile(
 ): Promise<string> {
   if (/^https?:/.test(path)) throw new IntegrationError(`${option} contains a URL, and not the path of a file`)
   try {
-    const content = await readTextFile(path)
+    const content = await readFileKeepingBytes(path)
     return trim ? content.trim() : content
   } catch (error) {
     throw new IntegrationError(`read ${option}: ${(error as NodeJS.ErrnoException).message}`)

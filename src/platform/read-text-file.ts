@@ -2,11 +2,16 @@
 
 import { readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
-import { decodeByMark } from '../formats/byte-order-mark.ts'
+import { decodeByMark, decodeKeepingBytes } from '../formats/byte-order-mark.ts'
 
 /** Returns the text without its byte order mark. Rejects with the error of the file system. */
 export async function readTextFile(path: string): Promise<string> {
   return decodeByMark(await readFile(path))
+}
+
+/** Like `readTextFile`, but returns a Go string. `bytesOf` restores its bytes, also those in Windows-1252. */
+export async function readFileKeepingBytes(path: string): Promise<string> {
+  return decodeKeepingBytes(await readFile(path))
 }
 
 /** Like `readTextFile`, but blocks. */

@@ -6,7 +6,6 @@ import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
 import { runChunked } from '../../platform/event-loop/chunked.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { ConfigError, type Problem } from '../../platform/schema/config-error.ts'
-import type { TemplateSet } from '../../platform/template/template-set.ts'
 import type { CheckedConfig } from './checks/config-check.ts'
 import { findWarnings } from './checks/config-checks.ts'
 import { checkHttpClients } from './checks/http-clients.ts'
@@ -15,7 +14,7 @@ import type { Environment } from './environment-variables.ts'
 import type { Inspect } from './parts/load-part.ts'
 import type { LastGoodVersions, ListResources, PartsLoader } from './parts/parts-loader.ts'
 import { readText } from './read-text.ts'
-import { defaultTemplateSet, loadTemplateFiles } from './template-files.ts'
+import { defaultTemplateSet, type LoadedTemplates, loadTemplateFiles } from './template-files.ts'
 
 export interface LoadOptions {
   readonly mode: MatcherMode
@@ -134,40 +133,33 @@ export async function loadWithoutCredentials(
 ): Promise<DecodedConfig> {
   const [text, overlay] = [await readText(file), await readOverlay(overlayFile)]
   const loaded = await runChunked(decodeConfig(text, { file, mode, environment, overlay }))
-  const { templateSet, problems } = await loadTemplates(loaded)
+  const { templates: templateSet, problems } = await loadTemplates(loaded)
   const errors = [...loaded.context.diagnostics.problems, ...problems]
   if (errors.length > 0) throw new ConfigError(errors)
   return { ...loaded, config: await withValidParts({ ...loaded, config: { ...loaded.config, templateSet } }) }
 }
 
 /** Returns the templates, and the problems in their files. Reports invalid patterns to the context. */
-async function loadTemplates(
-  main: DecodedConfig,
-): Promise<{ readonly templateSet: TemplateSet; readonly problems: readonly Problem[] }> {
-  const { config, decoded, context } = main
-  const {
-    templates: templateSet,
-    problems,
-    badPatterns,
-  } = await loadTemplateFiles(config.templates, config.templateSet)
-  for (const { index, message } of badPatterns) {
+async function loadTemplates({ config, decoded, context }: DecodedConfig): Promise<LoadedTemplates> {
+  const loaded = await loadTemplateFiles(config.templates, config.templateSet)
+  for (const { index, message } of loaded.badPatterns) {
     const at = context.positionOfItem(decoded, 'templates', index)
     context.diagnostics.report(at, message, 'Use a file name or a pattern with * and ?.')
   }
-  return { templateSet, problems }
+  return loaded
 }
 
 /** Loads the template files, and checks the certificate files. Throws a ConfigError with all problems. */
 async function checkFiles(main: DecodedConfig, options: LoadOptions): Promise<DecodedConfig> {
   const { diagnostics } = main.context
-  const { templateSet, problems } = await loadTemplates(main)
+  const { templates: templateSet, problems, hints } = await loadTemplates(main)
   const config = { ...main.config, templateSet }
   const clientProblems = await findClientProblems(main, options, 'refuse to start')
   const errors = [...diagnostics.problems, ...clientProblems.filter(isError), ...problems]
   if (errors.length > 0) throw new ConfigError(errors)
   if (config.overlay !== undefined) await options.checkWebSection?.(config.overlay)
   const found = await findWarnings(toCheck({ ...main, config }, options))
-  const warnings = [...diagnostics.warnings, ...combine(clientProblems, found)].sort(byPosition)
+  const warnings = [...diagnostics.warnings, ...combine(clientProblems, found)].sort(byPosition).concat(hints)
   return { ...main, config: Object.freeze({ ...config, warnings }) }
 }
 

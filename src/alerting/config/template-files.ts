@@ -1,7 +1,8 @@
 // Loads the template files of the configuration in addition to the default templates.
 
 import { basename } from 'node:path'
-import { readTextFile } from '../../platform/read-text-file.ts'
+import { encodingProblem } from '../../formats/byte-order-mark.ts'
+import { readFileKeepingBytes } from '../../platform/read-text-file.ts'
 import { fileProblem, type Problem } from '../../platform/schema/config-error.ts'
 import { defaultTemplates } from '../../platform/template/defaults/default-templates.ts'
 import { TemplateError } from '../../platform/template/template-error.ts'
@@ -19,6 +20,8 @@ export interface LoadedTemplates {
   readonly templates: TemplateSet
   /** The problems of files that cannot be read or parsed. */
   readonly problems: readonly Problem[]
+  /** One for each file that is not UTF-8, which Alertmanager loads too. */
+  readonly hints: readonly Problem[]
   /** The invalid patterns, each with its index in the list of patterns. */
   readonly badPatterns: readonly { readonly index: number; readonly message: string }[]
 }
@@ -34,28 +37,31 @@ export async function loadTemplateFiles(
   defaults: TemplateSet = defaultTemplateSet(),
 ): Promise<LoadedTemplates> {
   const templates = defaults.clone()
-  const problems: Problem[] = []
+  const found: Problem[] = []
   const badPatterns: { index: number; message: string }[] = []
   for (const [index, pattern] of patterns.entries()) {
     try {
-      for (const path of await glob(pattern)) problems.push(...(await addFile(templates, path)))
+      for (const path of await glob(pattern)) found.push(...(await addFile(templates, path)))
     } catch (error) {
       if (!(error instanceof GlobError)) throw error
       badPatterns.push({ index, message: error.message })
     }
   }
-  return { templates, problems, badPatterns }
+  const { error: problems = [], hint: hints = [] } = Object.groupBy(found, ({ severity }) => severity)
+  return { templates, problems, hints, badPatterns }
 }
 
 async function addFile(templates: TemplateSet, path: string): Promise<readonly Problem[]> {
   let text: string
   try {
-    text = await readTextFile(path)
+    text = await readFileKeepingBytes(path)
   } catch (error) {
     const message = `cannot read this template file: ${(error as NodeJS.ErrnoException).message}`
     return [fileProblem(path, message, 'Check its permissions, or change templates.')]
   }
-  return addTemplates(templates, { name: basename(path), text }, path)
+  const errors = addTemplates(templates, { name: basename(path), text: text.toWellFormed() }, path)
+  const problem = encodingProblem(text)
+  return problem ? [...errors, { ...fileProblem(path, problem, 'Save the file as UTF-8.'), severity: 'hint' }] : errors
 }
 
 /** Adds the templates in the text of the file at `path`. Returns its syntax error, if it has one. */

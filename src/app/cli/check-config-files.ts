@@ -75,6 +75,7 @@ async function* checkAll(files: readonly string[], io: CliIo, options: LoadOptio
   }
   const input = await io.readStdin()
   if (input === undefined) throw new CommandLineError('Failed to read from standard input')
+  if (!input.isWellFormed()) throw new CommandLineError('standard input is not UTF-8: save the file as UTF-8')
   yield await check('/dev/stdin', Promise.resolve(input), options)
 }
 

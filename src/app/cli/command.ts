@@ -20,7 +20,7 @@ export interface CliIo {
   stderr(text: string): void
   /** Which streams lead to a terminal. By default, none does. */
   readonly terminals?: { readonly stdout: boolean; readonly stderr: boolean }
-  /** Reads all of standard input. Resolves with undefined if standard input is a terminal. */
+  /** Reads all of standard input, as a Go string. Resolves with undefined if standard input is a terminal. */
   readStdin(): Promise<string | undefined>
   /** Runs the server until it is stopped. Resolves with the exit code. */
   serve(options: Options): Promise<number>

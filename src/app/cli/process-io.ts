@@ -3,7 +3,7 @@
 
 import { fstatSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
-import { decodeByMark } from '../../formats/byte-order-mark.ts'
+import { decodeKeepingBytes } from '../../formats/byte-order-mark.ts'
 import type { CliIo } from './command.ts'
 
 export function processIo(serve: CliIo['serve']): CliIo {
@@ -15,7 +15,8 @@ export function processIo(serve: CliIo['serve']): CliIo {
     stderr: (written) => void process.stderr.write(written),
     terminals: { stdout: process.stdout.isTTY, stderr: process.stderr.isTTY },
     // Like amtool, Tocsin reads no input from a character device, such as a terminal or /dev/null.
-    readStdin: async () => (fstatSync(0).isCharacterDevice() ? undefined : decodeByMark(await buffer(process.stdin))),
+    readStdin: async () =>
+      fstatSync(0).isCharacterDevice() ? undefined : decodeKeepingBytes(await buffer(process.stdin)),
     serve,
     environment: process.env,
   }

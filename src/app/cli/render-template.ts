@@ -28,7 +28,7 @@ export interface Rendering {
  */
 export async function renderTemplate({ globs, text, type, dataFile }: Rendering, io: CliIo): Promise<number> {
   const now = new SystemClock().now()
-  const templates = await templatesOf(globs)
+  const templates = await templatesOf(globs, io)
   const data = await dataOf(dataFile, now)
   try {
     const renderer = type === 'html' ? new HtmlTemplates(templates) : undefined
@@ -40,8 +40,9 @@ export async function renderTemplate({ globs, text, type, dataFile }: Rendering,
   }
 }
 
-async function templatesOf(globs: readonly string[]): Promise<TemplateSet> {
-  const { templates, problems, badPatterns } = await loadTemplateFiles(globs)
+async function templatesOf(globs: readonly string[], io: CliIo): Promise<TemplateSet> {
+  const { templates, problems, hints, badPatterns } = await loadTemplateFiles(globs)
+  for (const hint of hints) io.stderr(`${describeProblem(hint)}\n`)
   const messages = [
     ...badPatterns.map(({ index, message }) => `--template.glob=${globs[index]}: ${message}`),
     ...problems.map(describeProblem),

@@ -140,3 +140,11 @@ describe('a refusal, or an unexpected challenge', () => {
     expect((await authenticateWith(offered, replies)).error).toBe(error)
   })
 })
+
+test('a password from a file in Windows-1252 keeps its bytes, and is hidden if the server repeats it', async () => {
+  const line = `AUTH PLAIN ${btoa('\0user\0grüner-tee')}`
+  const credentials = { password: { text: 'gr\udcfcner-tee' } }
+  const { sent, error } = await authenticateWith('PLAIN', [`535 gr\ufffdner-tee in ${line}`], { credentials })
+  expect(sent).toEqual([line])
+  expect(error).toContain('535 <redacted> in AUTH PLAIN <redacted>;')
+})

@@ -4,6 +4,7 @@
 
 import { createHmac } from 'node:crypto'
 import XOAuth2 from 'nodemailer/lib/xoauth2'
+import { bytesOf } from '../../formats/go/text/go-string.ts'
 import { createRedactor } from '../../platform/network/secrets/redact.ts'
 import { SessionError } from './session-error.ts'
 import { loginWithoutTlsAdvice } from './smtp-advice.ts'
@@ -164,7 +165,7 @@ function chooseMechanism(offered: readonly string[], credentials: Credentials, s
 
 function createMechanism(name: Mechanism['name'], { username, identity }: Credentials, credential: string): Mechanism {
   if (name === 'CRAM-MD5') {
-    const digest = (challenge: Buffer): string => createHmac('md5', credential).update(challenge).digest('hex')
+    const digest = (challenge: Buffer): string => createHmac('md5', bytesOf(credential)).update(challenge).digest('hex')
     return { name, respond: (challenge) => `${username} ${digest(challenge)}` }
   }
   if (name === 'LOGIN') {
@@ -191,5 +192,5 @@ export function isLocalhost(host: string): boolean {
 }
 
 function base64(text: string): string {
-  return Buffer.from(text).toString('base64')
+  return Buffer.from(bytesOf(text)).toString('base64')
 }

@@ -1,11 +1,12 @@
 // `silence import`: creates silences from the output of `silence query --output=json`.
 
 import type { WireSilence } from '../../../api/v2/schema.ts'
+import { encodingProblem } from '../../../formats/byte-order-mark.ts'
 import { isJsonObject } from '../../../formats/go/json-object.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { number, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
-import { readTextFile } from '../../../platform/read-text-file.ts'
+import { readFileKeepingBytes } from '../../../platform/read-text-file.ts'
 import { type ApiClient, ApiError, connect } from '../client/api-client.ts'
 import { type CliIo, defineCommand } from '../command.ts'
 import { jsonLine } from '../output/output-format.ts'
@@ -105,8 +106,14 @@ function failureOf(error: unknown): { readonly error: string } {
 }
 
 async function readInput(file: string | undefined, io: CliIo): Promise<string> {
-  if (file === undefined) return (await io.readStdin()) ?? ''
-  return readTextFile(file).catch((error: Error) => {
+  const text = file === undefined ? ((await io.readStdin()) ?? '') : await readSilenceFile(file)
+  const problem = encodingProblem(text)
+  if (problem) io.stderr(`warning: ${problem}, also in matchers. Save the file as UTF-8, and import it again.\n`)
+  return text.toWellFormed()
+}
+
+function readSilenceFile(file: string): Promise<string> {
+  return readFileKeepingBytes(file).catch((error: Error) => {
     throw new CommandLineError(`cannot read the file of silences: ${error.message}`)
   })
 }

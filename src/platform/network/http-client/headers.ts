@@ -2,6 +2,7 @@
 // headers for sending.
 
 import { toByteString } from '../../../formats/byte-string.ts'
+import { bytesOf } from '../../../formats/go/text/go-string.ts'
 import type { HttpClientConfig } from '../../schema/http-client/http-client.ts'
 import { readCredential } from './read-credential.ts'
 import type { Target } from './target.ts'
@@ -39,7 +40,7 @@ async function readHeaderValue(...[what, inline, file]: Parameters<typeof readCr
 
 /** Returns the value of an Authorization or Proxy-Authorization header for Basic authentication. */
 export function basicAuthorization(user: { readonly name: string; readonly password: string }): string {
-  return `Basic ${Buffer.from(`${user.name}:${user.password}`).toString('base64')}`
+  return `Basic ${Buffer.from(bytesOf(`${user.name}:${user.password}`)).toString('base64')}`
 }
 
 /**

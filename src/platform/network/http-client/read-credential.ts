@@ -1,6 +1,6 @@
 // Reads credentials that the configuration contains as text or as the path of a file.
 
-import { readTextFile } from '../../read-text-file.ts'
+import { readFileKeepingBytes } from '../../read-text-file.ts'
 import type { Secret } from '../../schema/secret.ts'
 import { fileProblem } from '../file-problem.ts'
 
@@ -17,7 +17,7 @@ export async function readCredential(
   const text = typeof inline === 'string' ? inline : (inline?.reveal() ?? '')
   if (text !== '' || file === undefined || file === '') return text
   try {
-    return (await readTextFile(file)).trim()
+    return (await readFileKeepingBytes(file)).trim()
   } catch (error) {
     throw new Error(`unable to read ${what}: ${fileProblem(file, error)}`)
   }

@@ -1,5 +1,7 @@
 // Finds one secret in a text, also in the encodings in which servers and proxies repeat what they have received.
 
+import { bytesOf } from '../../../formats/go/text/go-string.ts'
+
 /** How to find one secret in a text. */
 interface SecretPattern {
   /**
@@ -100,11 +102,13 @@ function anyEncoding(character: string): string {
   if (character.startsWith('\\'))
     return `(?:\\\\|%(?:25){0,3}5C|&#92;|&#x5C;){${character.length},${4 * character.length}}`
   const code = character.codePointAt(0) as number
-  const percent = [...Buffer.from(character)].map((byte) => `%(?:25){0,3}${hex(byte, 2)}`).join('')
+  const percent = [...bytesOf(character)].map((byte) => `%(?:25){0,3}${hex(byte, 2)}`).join('')
   const units = Array.from({ length: character.length }, (_, i) => `\\\\{1,4}u${hex(character.charCodeAt(i), 4)}`).join(
     '',
   )
   const others = [...(namedEncodings[character] ?? []), `&#0{0,4}${code};`, `&#x0{0,4}${hex(code, 0)};`, percent, units]
+  // A response that repeats a byte that is not UTF-8 has some other character in its place.
+  if (!character.isWellFormed()) others.push('[^\\0-~]', '\\\\{1,4}u\\w{4}')
   return `(?:\\\\{0,4}${literal(character)}|${others.join('|')})`
 }
 
@@ -134,7 +138,7 @@ function hex(value: number, length: number): string {
  * secret are left out. `hasStart` is false if such a character was left out at the start.
  */
 function base64Part(secret: string, offset: number): { readonly text: string; readonly hasStart: boolean } {
-  const bytes = Buffer.concat([Buffer.alloc(offset), Buffer.from(secret)])
+  const bytes = Buffer.concat([Buffer.alloc(offset), bytesOf(secret)])
   const whole = Math.floor((bytes.length * 8) / 6)
   const text = bytes.toString('base64').slice(offset === 0 ? 0 : offset + 1, whole)
   return { text, hasStart: offset === 0 }

@@ -3,6 +3,7 @@
 
 import { createSign, randomUUID } from 'node:crypto'
 import { goJson, type JsonValue } from '../../../../formats/go/json.ts'
+import { bytesOf } from '../../../../formats/go/text/go-string.ts'
 import { type Instant, minute, second } from '../../../../model/time/instant.ts'
 import { jwtBearerGrant, type OAuth2Config } from '../../../schema/http-client/oauth2.ts'
 import type { HttpRequest } from '../../network.ts'
@@ -30,7 +31,8 @@ export function clientCredentialsRequest(
   }
   form.set('client_id', oauth2.clientId)
   if (secret !== '') form.set('client_secret', secret)
-  return formRequest(oauth2, form)
+  const request = formRequest(oauth2, form)
+  return { ...request, body: `${form}`.replace(/(?<=&client_secret=)[^&]*/, (given) => formEncode(secret) || given) }
 }
 
 /**
@@ -115,5 +117,8 @@ function asObject(value: JsonValue): Readonly<Record<string, JsonValue>> {
  * Encodes a client id or secret like a form value, which OAuth 2 requires for Basic authentication (RFC 6749, 2.3.1).
  */
 function formEncode(text: string): string {
-  return new URLSearchParams({ '': text }).toString().slice(1)
+  // URLSearchParams would replace the bytes that are not UTF-8.
+  const escaped = (sign: string): string =>
+    Buffer.from(bytesOf(sign)).toString('hex').toUpperCase().replace(/../g, '%$&')
+  return text.replace(/[^\w*. -]/gu, escaped).replaceAll(' ', '+')
 }

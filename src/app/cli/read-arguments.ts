@@ -10,6 +10,7 @@ import { parseTime } from '../../formats/go/time/parse-time.ts'
 import { errorMessage } from '../../model/error-message.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import { type MatcherMode, parseMatcher, parseMatchers } from '../../model/matchers/matcher-parser.ts'
+import { readTypedMatchers } from '../../model/matchers/typed-matchers.ts'
 import { hour } from '../../model/time/instant.ts'
 import { AmbiguousTimeError, readTypedTime, type TimeSetting } from '../../model/time/typed-time.ts'
 import { CommandLineError } from '../../platform/command-line/command-line.ts'
@@ -41,16 +42,17 @@ export function withAlertName(
     const byName = `alertname=${goQuote(text)}`
     if (!/[=~{]/.test(text)) return byName
     const problem = `${text} is no valid matcher, such as instance="db-1" or job=~"db.*"`
-    if (!caller?.isAmtool) throw new CommandLineError(`${problem}. For an alert with this name, write ${byName}`)
+    if (!caller?.isAmtool) throw new CommandLineError(`${problem}. If it really is an alert's name, write '${byName}'`)
     caller.io.stderr(`amtool: warning: ${problem}, so it is read as the name of an alert\n`)
     return byName
   })
 }
 
-/** Returns none if the text is no list of matchers. */
+/** Returns none if the text is no list of matchers, nor one with a name, such as `DiskFull{job="node"}`. */
 function matchersIn(text: string, mode: MatcherMode): readonly string[] {
   try {
-    return parseMatchers(text, mode).map(String)
+    const hasName = /^[A-Z]\w*\{.*\}$/.test(text)
+    return (hasName ? readTypedMatchers(text) : parseMatchers(text, mode)).map(String)
   } catch {
     return []
   }

@@ -108,7 +108,8 @@ function failureOf(error: unknown): { readonly error: string } {
 async function readInput(file: string | undefined, io: CliIo): Promise<string> {
   const text = file === undefined ? ((await io.readStdin()) ?? '') : await readSilenceFile(file)
   const problem = encodingProblem(text)
-  if (problem) io.stderr(`warning: ${problem}, also in matchers. Save the file as UTF-8, and import it again.\n`)
+  if (problem)
+    io.stderr(`warning: ${problem}, also in matchers. Expire those silences, and import the file as UTF-8.\n`)
   return text.toWellFormed()
 }
 

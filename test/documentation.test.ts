@@ -76,7 +76,9 @@ describe.each(documents)('%s', (path) => {
 
   test('names flags that exist', () => {
     const sections = 'config|storage|data|silences|alerts|dispatch|web|cluster|log'
-    const flags = text.replace(/`prometheus --.*?`/g, '').matchAll(new RegExp(`(?<![\\w-])--((?:${sections})\\.[a-z.-]*[a-z])`, 'g'))
+    const flags = text
+      .replace(/`prometheus --.*?`/g, '')
+      .matchAll(new RegExp(`(?<![\\w-])--((?:${sections})\\.[a-z.-]*[a-z])`, 'g'))
     expect([...flags].map(([, name = '']) => name).filter((name) => !flagNames.has(name))).toEqual([])
   })
 })

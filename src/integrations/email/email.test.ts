@@ -87,7 +87,7 @@ describe('an invalid mail is neither sent nor retried', () => {
     [{ from: 'Am' }, 'invalid address in from: missing @ at the end'],
     [
       { to: ' ' },
-      'to is empty after templating; check that the alerts have the labels that it uses, or give it a default with "or"',
+      'to is empty after templating; check that the alerts have the labels that it uses, or give it a default with "or". .CommonLabels lacks a label in which the alerts of a group differ, so add that label to group_by',
     ],
   ])('%j', async (options, error) => {
     const { result, sent } = await send(options)

@@ -56,7 +56,7 @@ beforeAll(async () => {
     receivers,
     inhibit_rules: [
       { source_matchers: ['alertname=HostDown'], target_matchers: ['severity=warning'], equal: ['site', 'instance'] },
-      { source_matchers: ['a=b'], target_matchers: ['a=c'], equal: ['‘alertname’', '‘instance’'] },
+      { source_matchers: ['a=b'], target_matchers: ['“a=c”'], equal: ['‘alertname’', '‘instance’'] },
     ],
   }
   const configFile = await scratch.write('alertmanager.yml', JSON.stringify(config, undefined, 1))
@@ -145,7 +145,8 @@ describe('check-config', () => {
     ['Did you mean equal: [alertname, instance]?', true],
     ['Did you mean group_by: [alertname, instance]?', true],
     ['line 2 is not UTF-8', true],
-    ['Write .CommonLabels', false],
+    ['Write .CommonLabels', true],
+    ["a curly quote is a part of the label's name", false],
   ])('passes with the hint "%s"', async (hint, isLogged) => {
     const { code, text } = await tocsin('check-config', '--strict', join(scratch.path, 'alertmanager.yml'))
     expect({ code, text }).toEqual({ code: 0, text: expect.stringContaining(hint) })
@@ -174,8 +175,8 @@ describe('a silence', () => {
     expect(await tocsin(...words, '--comment=test')).toEqual({ code, text: expect.stringContaining(text) })
   })
 
-  test('takes matchers in braces', async () => {
-    const { text: id } = await tocsin('silence', 'add', '{job="node",team=~"db\\\\d"}', '--comment=test')
+  test.each(['', 'ALERTS'])('takes matchers in %s{…}', async (name) => {
+    const { text: id } = await tocsin('silence', 'add', `${name}{job="node",team=~"db\\\\d"}`, '--comment=test')
     const expected = [
       { name: 'job', value: 'node' },
       { name: 'team', value: 'db\\d', isRegex: true },

@@ -156,7 +156,11 @@ const inhibition: readonly Row[] = [
     inhibit({ source_matchers: ['alertname="B"'], target_matchers: ['alertname="A"'], equal: ['team'] }),
     { '0s': fire('A db', 'A web', 'B db') },
     '1m',
-    { 'A db': 'a: inhibited: by B', 'A web': `a: ${sent}`, 'B db': `a: ${sent}` },
+    {
+      'A db': 'a: inhibited: by B',
+      'A web': `a: ${sent}. B fires, but does not inhibit this alert because of its rule's equal: team is "web" here, and "db" there`,
+      'B db': `a: ${sent}`,
+    },
   ],
   ['no source', inhibit('B>A'), { '0s': fire('A', 'C') }, '1m', { A: `a: ${sent}`, C: `a: ${sent}` }],
   [

@@ -48,12 +48,11 @@ export const checksOfText: readonly ConfigCheck[] = [
 const allChecks: readonly ConfigCheck[] = [...checksOfText, checkFiles, checkTemplatePatterns]
 
 /** The hints that a server logs, too, because their mistakes can hide alerts. */
-const loggedHintChecks: readonly ConfigCheck[] = [checkLabelNames]
+const loggedHintChecks: readonly ConfigCheck[] = [checkLabelNames, checkUrlTemplates]
 
 /** The findings of these are guesses, and fail no `--strict`. */
 const hintChecks: readonly ConfigCheck[] = [
   ...loggedHintChecks,
-  checkUrlTemplates,
   checkCommonValues,
   checkEmptyResolved,
   checkMatcherSlips,

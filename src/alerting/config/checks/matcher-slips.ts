@@ -23,6 +23,12 @@ function findSlip(matcher: Matcher): Omit<Finding, 'range'> | undefined {
       hint: `Write ${name}${type}${JSON.stringify(value.slice(1, -1))}, with straight quotes.`,
     }
   }
+  if (/^[“„‘]/.test(name)) {
+    return {
+      message: `in the matcher ${matcher}, a curly quote is a part of the label's name`,
+      hint: 'Remove the curly quotes, or use straight ones.',
+    }
+  }
   if (type.endsWith('~') || !/[*|]/.test(value)) return undefined
   // In a shell, `*` alone stands for any text.
   const pattern = value.includes('.*') ? value : quoteRegexp(value).replaceAll('\\*', '.*').replaceAll('\\|', '|')

@@ -56,10 +56,11 @@ export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Fi
 }
 
 /** Finds a URL whose template fails. Its findings are hints, and do not quote the URL. */
-export function* checkUrlTemplates({ context, config, now }: CheckedConfig): Generator<Finding> {
-  const samples = samplesAt(now).slice(0, 1)
+export async function* checkUrlTemplates({ context, config, now }: CheckedConfig): AsyncGenerator<Finding> {
   for (const { text, range } of context.secretTemplates) {
-    const failure = firstFailure(samples, ({ data }) => config.templateSet.renderText(text, data, now))
+    await nextIteration()
+    const render = ({ data }: Sample) => config.templateSet.renderText(text, data, now, Budget.forMainThread())
+    const failure = firstFailure(samplesAt(now).slice(0, 1), render)
     const reason = failure && harmlessReason(failure.error)
     if (reason)
       yield {

@@ -41,7 +41,8 @@ test('the alerts stay on the screen without any of the parts, which follow when 
 
   await page.unrouteAll()
   await page.clock.runFor(3000)
-  await page.getByRole('combobox', { name: 'Filter alerts' }).waitFor()
+  await bannerOf(page).waitFor({ state: 'detached' })
+  await page.getByRole('button', { name: /^View/ }).waitFor()
   await alert.waitFor()
   expect(await bannerOf(page).count()).toBe(0)
 })

@@ -54,7 +54,7 @@ test.each(['alertmanager', 'part', 'overlay'])(
     const tables = (read('docs/reference/configuration.gen.md') + read('docs/reference/receivers.md'))
       .split(/^#+ /m)
       .map((table) =>
-        Array.from(table.matchAll(/(?<=^\| |^As in .*)`(\w+)`/gm), ([, key]) => key)
+        Array.from(table.matchAll(/(?<=^\| [^|\n]*|^As in .*)`(\w+)`/gm), ([, key]) => key)
           .sort()
           .join(),
       )

@@ -57,7 +57,7 @@ tocsin --completion-script-fish > ~/.config/fish/completions/tocsin.fish
   its progress.
 - \`--template.glob\` is optional. The sample data of \`template render\` is other data.
 - \`config show --output=extended\` and \`silence update --quiet\` print texts where amtool prints addresses in memory.
-- Warnings about how matchers are parsed are not printed.
+- \`{a="b",c="d"}\` and \`DiskFull{a="b"}\` are two matchers each, not the name of an alert. \`tocsin\` refuses another name with \`=\`, \`~\` or \`{\`, and \`amtool\` warns of it. Other warnings about matchers are not printed.
 - \`silence import\` checks the whole file before it creates the first silence.
 - A flag without its value is always an error.
 - Relative paths in the file of \`--http.config.file\` are relative to its folder, not to the folder above.

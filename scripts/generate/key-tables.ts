@@ -74,9 +74,9 @@ export function objectsIn(shape: Shape, found: Map<Members, string> = new Map())
  * @param printed other tables. If one of them has three or more of the same rows, a link replaces these rows
  */
 export function keyTable(members: Members, links: Links = new Map(), printed: Links = new Map()): string[] {
-  const rows = rowsOf(members, links)
+  const rows = withoutRepeats(rowsOf(members, links))
   const overlaps = [...printed].map(([other, link]) => {
-    const theirs = new Set(rowsOf(other, links).map(String))
+    const theirs = new Set(withoutRepeats(rowsOf(other, links)).map(String))
     return { link, same: rows.filter((row) => theirs.has(`${row}`)) }
   })
   const [largest] = overlaps.filter(({ same }) => same.length >= 3).sort((a, b) => b.same.length - a.same.length)
@@ -86,6 +86,18 @@ export function keyTable(members: Members, links: Links = new Map(), printed: Li
   const keys = largest.same.map(([key]) => key).join(', ')
   const name = largest.link.replace(/.*#/, '').replaceAll('-', ' ')
   return [...table, ...(own.length > 0 ? [''] : []), `As in [${name}](${largest.link}): ${keys}.`]
+}
+
+/** Joins the rows that say the same about several keys: those of the integrations, and of unsupported keys. */
+function withoutRepeats(rows: readonly string[][]): string[][] {
+  const ofIntegration = ['list: [an integration](receivers.md)', '', 'Sends notifications by that service.']
+  const general = rows.map(([key = '', ...cells]) => [
+    key,
+    ...(cells[2]?.startsWith('Sends notifications by ') ? ofIntegration : cells),
+  ])
+  const repeated = /^(?:Sends notifications by|Not supported|Accepted for compatibility)/
+  const alike = Map.groupBy(general, (row) => (repeated.test(row[3] ?? '') ? `${row.slice(1)}` : row))
+  return Array.from(alike.values(), (same) => [same.map(([key]) => key).join(', '), ...(same[0]?.slice(1) ?? [])])
 }
 
 function rowsOf(members: Members, links: Links = new Map()): string[][] {

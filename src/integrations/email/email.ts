@@ -18,7 +18,7 @@ import {
 } from '../contract.ts'
 import type { MailCredentials, MailServer, OutgoingMail, RefusedRecipient } from '../mail.ts'
 import { reportLeftOut } from '../rendering/fit-outline.ts'
-import { namingOption, optionRenderer } from '../rendering/option-renderer.ts'
+import { emptyOptionMessage, namingOption, optionRenderer } from '../rendering/option-renderer.ts'
 import { type Payload, payloadOf } from '../rendering/payload.ts'
 import { type Address, parseAddressList } from './address.ts'
 import { composeMail, type MailMetadata, mailHeaders, threadId } from './message.ts'
@@ -185,10 +185,7 @@ function credentialsOf({ config, readFile }: Pick<RequestInput<EmailConfig>, 'co
 }
 
 function parseAddresses(option: string, text: string): readonly Address[] {
-  if (/^[\s,]*$/.test(text))
-    throw new IntegrationError(
-      `${option} is empty after templating; check that the alerts have the labels that it uses, or give it a default with "or". .CommonLabels lacks a label in which the alerts of a group differ, so add that label to group_by`,
-    )
+  if (/^[\s,]*$/.test(text)) throw new IntegrationError(emptyOptionMessage(option))
   try {
     return parseAddressList(text)
   } catch (error) {

@@ -7,7 +7,7 @@ import type { HttpRequest } from '../../platform/network/network.ts'
 import { IntegrationError, type RequestInput } from '../contract.ts'
 import { groupHash } from '../rendering/group-hash.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
-import { optionRenderer, type RenderOption } from '../rendering/option-renderer.ts'
+import { emptyOptionMessage, optionRenderer, type RenderOption } from '../rendering/option-renderer.ts'
 import { type Payload, payloadOf } from '../rendering/payload.ts'
 import { renderTree } from '../rendering/render-tree.ts'
 import { truncateRunes } from '../rendering/truncate.ts'
@@ -175,7 +175,7 @@ async function renderServiceKey(
   const template = config.serviceKey?.reveal() ?? (await readFile('service_key_file', config.serviceKeyFile))
   const key = render('service_key', template)
   if (key === '')
-    throw new IntegrationError('the service key is empty after templating', { retry: false, reason: 'configError' })
+    throw new IntegrationError(emptyOptionMessage('the service key', template), { retry: false, reason: 'configError' })
   return key
 }
 
@@ -186,6 +186,6 @@ async function renderRoutingKey(
   const template = config.routingKey?.reveal() ?? (await readFile('routing_key_file', config.routingKeyFile))
   const key = render('routing_key', template)
   if (key === '')
-    throw new IntegrationError('the routing key is empty after templating', { retry: false, reason: 'configError' })
+    throw new IntegrationError(emptyOptionMessage('the routing key', template), { retry: false, reason: 'configError' })
   return key
 }

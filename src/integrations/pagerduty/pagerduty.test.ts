@@ -65,7 +65,7 @@ describe('an event', () => {
     const render = (text: string) => (text === 'k' ? '' : text)
     await expect(event('{routing_key: k}', { render })).rejects.toMatchObject({
       retry: false,
-      message: 'the routing key is empty after templating',
+      message: expect.stringMatching(/^the routing key is empty after templating; .*group_by$/),
     })
   })
 

@@ -41,6 +41,15 @@ export function optionRenderer(
   }
 }
 
+/**
+ * Returns the error message for an address or a key whose template has rendered nothing.
+ * @param template given if it may come from a file, which can be empty itself
+ */
+export function emptyOptionMessage(option: string, template?: string): string {
+  if (template === '') return `${option} is empty, because its file is empty`
+  return `${option} is empty after templating; check that the alerts have the labels that it uses, or give it a default with "or". .CommonLabels lacks a label in which the alerts of a group differ, so add that label to group_by`
+}
+
 /** Renders an option within `max` characters (code points). The outline is shortened, and any other text truncated. */
 export function renderRunes(render: RenderOption, [option, template]: readonly [string, string], max: number): string {
   return truncateRunes(render(option, template, { limit: codeUnits(max) }), max)

@@ -69,7 +69,13 @@ describe('the request', () => {
   })
 
   test.each([
-    ['no URL', { urlFile: '/f' }, { readFile: async () => '' }, 'webhook URL is empty after templating'],
+    ['no URL', { urlFile: '/f' }, { readFile: async () => '' }, 'webhook URL is empty, because its file is empty'],
+    [
+      'an empty label',
+      { url },
+      { render: (): string => '' },
+      expect.stringMatching(/^webhook URL is empty .*group_by$/),
+    ],
     [
       'an infinite number',
       { url, payload: ['.inf'] },

@@ -7,7 +7,7 @@ import { type Attempt, defineIntegration, IntegrationError, type RequestInput, t
 import { sendOnce } from '../http/over-http.ts'
 import { appendQuery } from '../http/request-url.ts'
 import { idempotencyKey } from '../rendering/idempotency-key.ts'
-import { optionRenderer } from '../rendering/option-renderer.ts'
+import { emptyOptionMessage, optionRenderer } from '../rendering/option-renderer.ts'
 import { type Payload, payloadOf } from '../rendering/payload.ts'
 import { adviseOnWebhook, classifyWebhookResponse } from './classify-response.ts'
 import { contentTypeOf, requestBody } from './request-body.ts'
@@ -87,7 +87,7 @@ async function unsignedRequest(
   const method: HttpRequest['method'] = config.method || 'POST'
   const body = method === 'GET' ? '' : requestBody(input, payload)
   const url = optionRenderer(input, payload)(config.url === undefined ? 'url_file' : 'url', urlTemplate)
-  if (url === '') throw new IntegrationError('webhook URL is empty after templating')
+  if (url === '') throw new IntegrationError(emptyOptionMessage('webhook URL', urlTemplate))
   const headers = { 'Idempotency-Key': payload.idempotencyKey }
   if (method === 'GET') return { method, url, headers }
   return { method, url, headers: { 'Content-Type': contentTypeOf(config), ...headers }, body }

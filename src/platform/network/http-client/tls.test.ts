@@ -1,3 +1,4 @@
+import type { TLSSocket } from 'node:tls'
 import { afterEach, describe, expect, test } from 'vitest'
 import { HttpFixture, httpConfig } from '../../../../test/support/integrations/http-network.ts'
 import { ManualClock } from '../../../../test/support/manual-clock.ts'
@@ -86,6 +87,17 @@ describe('the certificate of a server', () => {
       error: `Post "<redacted>": unable to use specified CA cert file ${caFile}: tls_config.ca_file contains no valid certificate; it needs one in PEM format, with a line -----BEGIN CERTIFICATE-----`,
     })
   })
+})
+
+test('a renegotiation that the server asks for is refused, as in Go', async () => {
+  const target = await fixture.serve(
+    (_, response) => (response.socket as TLSSocket).renegotiate({}, () => response.end()),
+    { tls: { ...server, maxVersion: 'TLSv1.2' } },
+  )
+  expect(await connect({ ca: authority.cert })(target.url)).toEqual({
+    error: expect.stringMatching(/handshake failure/),
+  })
+  expect(target.requests).toHaveLength(1)
 })
 
 describe('the certificate of a client', () => {

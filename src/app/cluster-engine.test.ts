@@ -1,3 +1,5 @@
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type ScratchDirectory, scratchDirectory } from '../../test/support/scratch-directory.ts'
 import { openClusterEngine } from './cluster-engine.ts'
@@ -28,4 +30,11 @@ test.each([
   const open = () => openClusterEngine({ url, configFile, label: '' })
   expect(open).toThrow(message)
   expect(open).not.toThrow('secret')
+})
+
+test('a password file in Windows-1252 is refused with the cause', async () => {
+  await writeFile(join(scratch.path, 'password'), 'grün', 'latin1')
+  const configFile = await scratch.write('engine.yml', 'password_file: password')
+  const engine = openClusterEngine({ url: 'redis://127.0.0.1:1', configFile, label: '' })
+  await expect(engine.connect()).rejects.toThrow(/password_file .*: it is not UTF-8/)
 })

@@ -5,7 +5,7 @@ import { type RedisConnection, type RedisCredentials, redisConnector } from '../
 import { parseRedisUrl } from '../cluster/redis/redis-url.ts'
 import { SystemAuthorities, usesSystemAuthorities } from '../platform/network/http-client/system-authorities.ts'
 import { checkTls, readTlsMaterial, tlsConnectOptions } from '../platform/network/http-client/tls.ts'
-import { readTextFile } from '../platform/read-text-file.ts'
+import { readFileKeepingBytes } from '../platform/read-text-file.ts'
 import { decodeText, readConfigText } from '../platform/schema/decode-text.ts'
 import { member, optional } from '../platform/schema/field.ts'
 import { object } from '../platform/schema/fields/object.ts'
@@ -100,7 +100,10 @@ async function readLogin({ username, password, passwordFile }: Login): Promise<R
 
 async function readPassword(file: string): Promise<string> {
   try {
-    return (await readTextFile(file)).trim()
+    const password = (await readFileKeepingBytes(file)).trim()
+    // ioredis takes a password as a string, and sends it in UTF-8.
+    if (!password.isWellFormed()) throw new Error('it is not UTF-8, but maybe Windows-1252; save it as UTF-8')
+    return password
   } catch (error) {
     throw new Error(`cannot read password_file ${file}: ${(error as Error).message}`, { cause: error })
   }

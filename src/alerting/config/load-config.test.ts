@@ -48,8 +48,10 @@ describe('files', () => {
   })
 
   test('that are not UTF-8', async () => {
-    const file = await write('am.yml', Uint8Array.of(0x61, 0x3a, 0x20, 0xff, 0xfe))
-    expect((await refusal(file)).problems).toMatchObject([{ file, message: 'this file is not UTF-8' }])
+    const file = await write('am.yml', Buffer.from('route:\r\n  receiver: büro', 'latin1'))
+    expect((await refusal(file)).problems).toMatchObject([
+      { file, line: 2, column: 14, message: 'this file is not UTF-8' },
+    ])
   })
 })
 

@@ -1,7 +1,8 @@
 // Reads a file of the configuration, in any encoding that YAML allows.
 
 import { readFile } from 'node:fs/promises'
-import { decodeByMark } from '../../formats/byte-order-mark.ts'
+import { decodeByMark, decodeKeepingBytes } from '../../formats/byte-order-mark.ts'
+import { checkEncoding } from '../../platform/schema/check-encoding.ts'
 import { ConfigError, fileProblem } from '../../platform/schema/config-error.ts'
 
 /** Returns the text of a file. Throws a ConfigError if it cannot be read. */
@@ -14,6 +15,7 @@ export async function readText(file: string): Promise<string> {
   try {
     return decodeByMark(bytes, { fatal: true, ignoreBOM: true })
   } catch {
-    throw new ConfigError([fileProblem(file, 'this file is not UTF-8', 'Save it as UTF-8.')])
+    checkEncoding(decodeKeepingBytes(bytes), file)
+    throw new ConfigError([fileProblem(file, 'this file is not valid UTF-16', 'Save it as UTF-8.')])
   }
 }

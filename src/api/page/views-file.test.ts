@@ -1,3 +1,5 @@
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
 import { ConfigError } from '../../platform/schema/config-error.ts'
@@ -94,4 +96,16 @@ test('a file that does not exist is reported, and does not prevent the start', (
   const errors: unknown[] = []
   expect(new ViewsFile('/nonexistent/views.yml', (error) => errors.push(error)).read()).toEqual({ views: [] })
   expect(errors).toHaveLength(1)
+})
+
+test.each([
+  ['a comment is ignored', 'Berlin', [{ name: 'Berlin' }], []],
+  ['a value is reported', 'Köln', [], [{ problems: [{ line: 2, column: 18, message: 'this file is not UTF-8' }] }]],
+])('Windows-1252 in %s', async (_, name, views, expected) => {
+  await using scratch = await scratchDirectory()
+  const path = join(scratch.path, 'views.yml')
+  await writeFile(path, `# Büros\r\nviews: [{ name: ${name} }] # für alle\r\n`, 'latin1')
+  const errors: unknown[] = []
+  expect(new ViewsFile(path, (error) => errors.push(error)).read()).toMatchObject({ views })
+  expect(errors).toMatchObject(expected)
 })

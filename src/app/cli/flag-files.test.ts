@@ -1,4 +1,4 @@
-import { mkdir, symlink } from 'node:fs/promises'
+import { mkdir, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
@@ -40,4 +40,11 @@ test('a home that cannot be entered has no files', async () => {
   const home = join(scratch.path, 'home')
   await symlink(home, home)
   expect(await readFlagFiles(flags, { HOME: home })).toEqual(new Map())
+})
+
+test('an author in Windows-1252 is refused, as by amtool', async () => {
+  await using home = await scratchDirectory()
+  await mkdir(join(home.path, '.config/amtool'), { recursive: true })
+  await writeFile(join(home.path, '.config/amtool/config.yml'), 'author: Büro', 'latin1')
+  await expect(readFlagFiles(flags, { HOME: home.path })).rejects.toThrow('config.yml:1:10: this file is not UTF-8')
 })

@@ -5,7 +5,8 @@ import { join } from 'node:path'
 import { isJsonObject } from '../../formats/go/json-object.ts'
 import { withLineFeeds } from '../../formats/line-feeds.ts'
 import { CommandLineError, type FlagTable } from '../../platform/command-line/command-line.ts'
-import { readTextFile } from '../../platform/read-text-file.ts'
+import { readFileKeepingBytes } from '../../platform/read-text-file.ts'
+import { checkEncoding } from '../../platform/schema/check-encoding.ts'
 import { ConfigError } from '../../platform/schema/config-error.ts'
 import type { CliIo } from './command.ts'
 
@@ -50,7 +51,7 @@ async function readFlags(file: string): Promise<Readonly<Record<string, string>>
   // As amtool does (cli/config/config.go), this skips a file in a folder that cannot be entered, such as the home of
   // the user before `sudo`.
   if (!existsSync(file)) return {}
-  const text = await readTextFile(file).catch((error: Error) => {
+  const text = await readFileKeepingBytes(file).catch((error: Error) => {
     throw new CommandLineError(`could not load config file: ${error.message}`)
   })
   if (text === '') return {}
@@ -58,6 +59,7 @@ async function readFlags(file: string): Promise<Readonly<Record<string, string>>
   const { checkSingleDocument } = await import('../../platform/schema/decode-text.ts')
   let parsed: unknown
   try {
+    checkEncoding(text, file, { skipsComments: true })
     checkSingleDocument({ text, file })
     // This schema leaves all values as text.
     const [document] = parseAllDocuments(withLineFeeds(text), { schema: 'failsafe' })

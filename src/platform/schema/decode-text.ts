@@ -2,7 +2,8 @@
 
 import { readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { decodeByMark } from '../../formats/byte-order-mark.ts'
+import { decodeByMark, decodeKeepingBytes } from '../../formats/byte-order-mark.ts'
+import { checkEncoding } from './check-encoding.ts'
 import { ConfigError, fileProblem, summarizeProblem } from './config-error.ts'
 import { DecodeContext } from './decode-context.ts'
 import { Diagnostics } from './diagnostics.ts'
@@ -69,11 +70,17 @@ export function checkSingleDocument(source: YamlSource): void {
 /**
  * Returns the text of a configuration file, which may be in UTF-16.
  * @param flag the flag that names the file, for the error message
- * @throws a ConfigError if the file cannot be read
+ * @throws a ConfigError if the file cannot be read, or if a key or a value is in another encoding
  */
 export function readConfigText(file: string, flag: string): string {
+  const bytes = readBytes(file, flag)
+  checkEncoding(decodeKeepingBytes(bytes), file, { skipsComments: true })
+  return decodeByMark(bytes, { ignoreBOM: true })
+}
+
+function readBytes(file: string, flag: string): Buffer {
   try {
-    return decodeByMark(readFileSync(file), { ignoreBOM: true })
+    return readFileSync(file)
   } catch (error) {
     const message = `cannot read this file: ${(error as Error).message}`
     const hint = `Check ${flag} and its permissions.`

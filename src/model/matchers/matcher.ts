@@ -4,7 +4,7 @@ import { compareUtf8 } from '../../formats/go/text/compare-utf8.ts'
 import { goQuote } from '../../formats/go/text/quote.ts'
 import type { LabelSet } from '../labels/label-set.ts'
 import { isReserved } from './matcher-characters.ts'
-import { Regexp, regexpSize } from './regexp.ts'
+import { isShortList, maxWork, Regexp, regexpSize } from './regexp.ts'
 import { literalAlternatives } from './regexp-fast-path.ts'
 
 export type MatchType = '=' | '!=' | '=~' | '!~'
@@ -23,14 +23,8 @@ export function isMatchType(text: string): text is MatchType {
 /** A regular expression. `matches` returns undefined if the expression is invalid. */
 interface Pattern {
   matches(text: string): boolean | undefined
+  matchesQuickly?(text: string): boolean | undefined
 }
-
-/**
- * The maximum work of one match in `tryMatchAll`. The work of a match is the size of the regular expression, multiplied
- * by the length of the text. One unit takes up to 50 ns, so the maximum takes 0.5 ms. Nearly all matches in practice
- * take far less.
- */
-const maxWork = 10_000
 
 /**
  * The maximum work of all matches in one call of `tryMatchAll`. Only lists of thousands of matchers exceed it. They
@@ -94,6 +88,12 @@ export class Matcher {
     }
   }
 
+  /** Like `matches`, but returns undefined unless the expression is a list that needs little work for this value. */
+  matchesQuickly(value: string): boolean | undefined {
+    const result = this.#pattern?.matchesQuickly?.(value)
+    return result === undefined ? undefined : result === (this.type === '=~')
+  }
+
   matchesLabels(labels: LabelSet): boolean {
     return this.#results?.get(labels) ?? this.matches(labels.get(this.name))
   }
@@ -136,14 +136,24 @@ class LazyPattern implements Pattern {
   readonly #source: string
   /** Undefined before the first match. Null if the source is invalid. */
   #regexp: Regexp | null | undefined
+  #isShortList: boolean | undefined
 
   constructor(source: string) {
     this.#source = source
   }
 
   matches(text: string): boolean | undefined {
+    return this.#compiled()?.matches(text)
+  }
+
+  matchesQuickly(text: string): boolean | undefined {
+    this.#isShortList ??= isShortList(this.#source)
+    return this.#isShortList ? this.#compiled()?.matchesQuickly(text) : undefined
+  }
+
+  #compiled(): Regexp | null {
     if (this.#regexp === undefined) this.#regexp = compileOrNull(this.#source)
-    return this.#regexp?.matches(text)
+    return this.#regexp
   }
 }
 
@@ -193,9 +203,10 @@ export function tryMatchAll(matchers: readonly Matcher[], labels: LabelSet): boo
     }
     const value = labels.get(matcher.name)
     const own = matcher.regexpSize * Math.max(value.length, minTextLength)
-    work += own
-    if (own > maxWork || work > maxTotalWork) return matcher
-    if (!matcher.matches(value)) return false
+    work += Math.min(own, maxWork)
+    if (work > maxTotalWork) return matcher
+    const result = own > maxWork ? matcher.matchesQuickly(value) : matcher.matches(value)
+    if (result !== true) return result ?? matcher
   }
   return true
 }

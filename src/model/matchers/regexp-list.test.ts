@@ -40,10 +40,11 @@ test('a list is valid and matches exactly when the engine says so', () => {
     '$',
     '(a|1)',
     '(:1)?',
+    ...['(a)', '(a|K|)', '(a.)*', '(', ')', '|', '(?i)', '?', '[^a]', '\\W', '\\\\', '\\$', 'ſ', '.+'],
   ]
   const texts = Array.from({ length: 120 }, () => some([...'aaaAkKs1.:\n\u212aſ😀'], 4))
   let matches = 0
-  for (let round = 0; round < 2000; round++) {
+  for (let round = 0; round < 3000; round++) {
     const names = Array.from({ length: 3 + random(2) }, () => some(pieces, 3)).join('|')
     const body = random(3) === 0 ? names : `${some(pieces, 1)}(${names})${some(pieces, 2)}`
     const source = some(['(?i)'], 1) + some(['^'], 1) + body + some(['$'], 1)
@@ -55,16 +56,45 @@ test('a list is valid and matches exactly when the engine says so', () => {
   expect(matches).toBeGreaterThan(10_000)
 })
 
-test.each(['(LIST):9100', '^(?:LIST):.*$', '(LIST)(:\\d+)?', '(?i)(LIST):[0-9]{4}'])(
-  '50 hosts in %s need no worker thread, and the engine at most once',
-  (shape) => {
-    const matcher = new Matcher('=~', 'instance', shape.replace('LIST', hosts(50).join('|')))
-    const runs = vi.spyOn(RE2Set.prototype, 'match')
+test.each([
+  ['(LIST):9100', 'HOST'],
+  ['^(?:LIST):.*$', 'HOST'],
+  ['(LIST)(:\\d+)?', 'HOST'],
+  ['(?i)(LIST):[0-9]{4}', 'HOST'],
+  ['((LIST):(9100|9182|9187))', '(HOST)'],
+  ['^((LIST):9100|(win-1|win-2):9182)$', 'HOST'],
+  ['.*(LIST).*', 'HOST'],
+  ['(?i).*\\b(LIST)\\b.*', 'HOST'],
+  ['(https?://)?(LIST)(:.*)?', 'HOST'],
+  ['LIST', '.*HOST.*'],
+  ['LIST', '^HOST:9100$'],
+  ['LIST', '(?i)HOST.*'],
+  ['LIST', '.*HOST(:[0-9]+)?'],
+  ['LIST|db-[0-9]+:.*|.*.köln.example.org:9100', 'HOST:9100'],
+])('50 hosts in %s, each as %s, need no worker thread, and hardly the engine', (shape, each) => {
+  const list = hosts(50).map((host) => each.replace('HOST', host))
+  const source = shape.replace('LIST', list.join('|'))
+  const runs = vi.spyOn(RE2Set.prototype, 'match')
+  for (const matcher of [new Matcher('=~', 'instance', source), Matcher.lazy('!~', 'instance', source)]) {
+    runs.mockClear()
     const results = Array.from({ length: 100 }, (_, index) => tryMatchAll([matcher], instance(index)))
-    expect(results).toEqual(results.map((_, index) => index < 50))
-    expect(runs.mock.calls.length).toBeLessThan(2)
-  },
-)
+    expect(results).toEqual(results.map((_, index) => (matcher.type === '=~' ? index < 50 : index >= 50)))
+    // Once for what is before the hosts, and once for what is after them.
+    expect(runs.mock.calls.length).toBeLessThanOrEqual(2)
+  }
+})
+
+test.each([
+  [':1', true],
+  [':x', false],
+])('a text that is full of names and ends in %s is left to a worker thread, and to the engine', (end, matches) => {
+  const matcher = new Matcher('=~', 'instance', `.*(a|${hosts(50).join('|')})b*[:]\\d`)
+  const text = 'a'.repeat(500) + end
+  expect(tryMatchAll([matcher], LabelSet.fromRecord({ instance: text }))).toBe(matcher)
+  const runs = vi.spyOn(RE2Set.prototype, 'match')
+  expect(matcher.matches(text)).toBe(matches)
+  expect(runs.mock.calls.length).toBeLessThan(10)
+})
 
 test('a dot before the differing part matches an emoji', () => {
   expect(new Regexp('a.1|a.2|a.3').matches('a😀2')).toBe(true)

@@ -1,135 +1,170 @@
-// Splits a pattern that lists hosts, such as `(db-1.example.org|db-2.example.org|db-3.example.org):\d+`. People seldom
-// escape the dots, so the names are no literals, and 50 of them would be too much for the engine in the main thread.
-// Instead, each alternative's *head* (`db-1.example.org:`) is compared directly, and only its *tail* (`\d+`) is a
-// regular expression.
+// Splits a pattern that lists hosts, such as `.*(db-1.example.org|db-2.example.org|db-3.example.org):\d+`. People
+// seldom escape the dots, so the hosts are no literals, and 50 of them are too much for the engine in the main thread.
+// Each alternative becomes a name (`db-1.example.org:`), and the patterns before (`.*`) and after it (`\d+`), which
+// most alternatives share. regexp-list-search.ts matches the result.
 
-type Test = (text: string) => boolean
+import { estimateSize } from './regexp-size.ts'
 
-/** The alternatives of a list that have the same tail, and heads of the same length. */
-interface Alternatives {
-  /** ASCII texts, with `anyCharacter` for each unescaped dot. In lower case if the list ignores case. */
-  readonly heads: readonly string[]
-  readonly tail: string
+/** One alternative of a list. */
+export interface ListEntry {
+  readonly before: string
+  /** ASCII, with `anyCharacter` for each unescaped dot. In lower case if the list ignores case. May be empty. */
+  readonly name: string
+  readonly after: string
+  /** All texts that the alternative requires, in the form of `name`, which is one of them. */
+  readonly texts: readonly string[]
 }
 
 /** A pattern that `splitList` has split. */
 export interface RegexpList {
-  readonly groups: readonly Alternatives[]
+  /** The entries of a group have the same `before` and `after`, and names of the same length. */
+  readonly groups: readonly (readonly [ListEntry, ...ListEntry[]])[]
   readonly ignoresCase: boolean
+  /** True if each name has to be at the start of the text. */
+  readonly isAnchored: boolean
 }
 
-/** Stands for a dot in a head. It is also the only character that a dot does not match. */
+/** Stands for a dot in a name. It is also the only character that a dot does not match. */
 export const anyCharacter = '\n'
 
 /** The engine handles shorter lists well. */
 const minAlternatives = 3
 
-/** To compare so few heads costs less than to index them. */
-const fewHeads = 2
+/** These keep the work of splitting, and of compiling what is around the names, below that for the whole pattern. */
+const limits = {
+  sourceLength: 100_000,
+  depth: 5,
+  /** A long pattern may have more, in proportion to its length. The same goes for `addedLength`. */
+  tokens: 1000,
+  /** By how many characters, and by which factor, the expansion of a group may enlarge an alternative. */
+  addedLength: 20_000,
+  growth: 30,
+  /** For all different patterns before and after the names together. */
+  lengthAroundNames: 1000,
+  sizeAroundNames: 400,
+}
 
-/** The limits keep the work of splitting, and of compiling the tails, below that for the whole pattern. */
-const limits = { sourceLength: 100_000, growth: 20, tails: 4, tailLength: 100 }
+/** A piece costs about as much time as so many characters. */
+const charactersPerPiece = 10
 
-// The grammar has only what keeps its meaning when it is cut out of the pattern, so no anchors, flags or `\b`.
-const character = String.raw`(?:[\w .:/,@=-]|\\[.:/_-])`
-const repetition = String.raw`(?:[*+?]|\{\d{1,2}(?:,\d{0,2})?\})`
-const piece = String.raw`(?:(?:${character}|\\[dw]|\[\^?[\w.-]+\])${repetition}?)`
-const choice = String.raw`(?:${piece}|\|)*`
-const opening = String.raw`\((?:\?:)?`
-const suffix = String.raw`(?:${piece}|${opening}${choice}\)${repetition}?)*`
-const listPattern = new RegExp(
-  String.raw`^(\(\?i\))?\^?(?:(${choice})|(${character}*)${opening}(${choice})\)(${suffix}))\$?$`,
+interface Piece {
+  readonly source: string
+  /** True for characters and dots that are not repeated. */
+  readonly isText?: boolean
+  /** Set for a group that is not repeated. */
+  readonly alternatives?: readonly Sequence[] | undefined
+}
+type Sequence = readonly Piece[]
+
+// The grammar leaves out flags and `\Q`, which affect what follows them, and whatever could tell emoji apart.
+const character = String.raw`(?:[\w .:/,@=#%&~-]|\\[!-/:-@[-_{-~])`
+const characterClass = String.raw`\\[dswDSW]|\[\^?(?:[\w .:/,|-]|\\[dsw./-])+\]`
+const repetition = String.raw`(?:[*+?]|\{\d{1,2}(?:,\d{0,2})?\})\??`
+const repeatable = String.raw`${character}|${characterClass}|[\u00a0-\ud7ff)]`
+const tokenPattern = new RegExp(
+  String.raw`((?:${character}(?![*+?{]))+)|(?:${repeatable})(?:${repetition})?|\((?:\?:|\?i\))?|[|^$]|\\b`,
+  'gy',
 )
-const headPattern = new RegExp(`^(?:${character}(?![*+?{]))*`)
 
-/** Returns undefined if the pattern is no list. Otherwise, the pattern is valid if all its tails are. */
+/** Returns undefined if the pattern is no list. Otherwise, it is valid if each `before` and `after` is. */
 export function splitList(source: string): RegexpList | undefined {
   if (source.length > limits.sourceLength || source.indexOf('|') === source.lastIndexOf('|')) return undefined
-  const [, flag = '', whole, before = '', inner, after = ''] = listPattern.exec(source) ?? []
-  const names = (whole ?? inner ?? '').split('|')
-  if (names.length < minAlternatives) return undefined
-  if (names.length * (before.length + after.length) > limits.growth * source.length) return undefined
-  const groups = new Map<string, { heads: string[]; tail: string }>()
-  const tails = new Set<string>()
-  for (const name of names) {
-    const { head, tail } = splitAlternative(before + name + after)
-    if (tails.add(tail).size > limits.tails || tail.length > limits.tailLength) return undefined
-    const key = `${head.length} ${tail}`
-    const group = groups.get(key) ?? { heads: [], tail: tail && flag + tail }
-    group.heads.push(flag ? head.toLowerCase() : head)
-    groups.set(key, group)
-  }
-  return { groups: [...groups.values()], ignoresCase: flag !== '' }
-}
-
-function splitAlternative(source: string): { readonly head: string; readonly tail: string } {
-  const [written = ''] = headPattern.exec(source) ?? []
-  const head = written.replace(/(?<!\\)\./g, anyCharacter).replaceAll('\\', '')
-  return { head, tail: source.slice(written.length) }
-}
-
-/**
- * Returns a function that tests whether the list matches a whole text.
- * @param compile returns such a function for a tail
- */
-export function listTest({ groups, ignoresCase }: RegexpList, compile: (tail: string) => Test): Test {
-  const tests = [...Map.groupBy(groups, ({ tail }) => tail)].flatMap(([tail, sharing]) => {
-    const matchesTail = compile(tail)
-    return sharing.map(({ heads }) => ({ candidatesFor: indexHeads(heads), matchesTail }))
-  })
-  return (text) => {
-    const folded = ignoresCase ? foldCase(text) : text
-    for (const { candidatesFor, matchesTail } of tests) {
-      const end = endOfAny(candidatesFor(folded), folded)
-      if (end >= 0 && matchesTail(text.slice(end))) return true
-    }
-    return false
+  const ignoresCase = /^\^?\(\?i\)/.test(source)
+  const sequences = parse(source, ignoresCase)?.flatMap(expandLargestGroup).map(simplify) ?? []
+  if (sequences.length < minAlternatives) return undefined
+  const entries = entriesOf(sequences, ignoresCase)
+  const aroundNames = new Set<string>()
+  for (const { before, after } of entries) aroundNames.add(before).add(after)
+  const around = [...aroundNames].join('|')
+  if (around.length > limits.lengthAroundNames || estimateSize(around) > limits.sizeAroundNames) return undefined
+  const groups = Map.groupBy(entries, ({ before, name, after }) => `${before}\n${name.length}\n${after}`)
+  return {
+    groups: [...groups.values()] as [ListEntry][], // `groupBy` makes no empty group.
+    ignoresCase,
+    isAnchored: entries.every(({ before }) => before === ''),
   }
 }
 
-/**
- * Returns a function that finds the heads with which a text may begin. It looks up the text's characters in the columns
- * in which the heads differ, such as the two digits of `db-01.example.org` to `db-50.example.org`.
- */
-function indexHeads(heads: readonly string[]): (text: string) => readonly string[] {
-  if (heads.length <= fewHeads) return () => heads
-  const [first = ''] = heads
-  const columns = Array.from(first, (_, column) => column).filter(
-    (column) =>
-      heads.some((head) => head[column] !== first[column]) && heads.every((head) => head[column] !== anyCharacter),
+/** Returns the alternatives of the pattern, or undefined if it is outside the grammar. */
+function parse(source: string, ignoresCase: boolean): readonly Sequence[] | undefined {
+  const outer: { readonly start: number; readonly alternatives: Piece[][] }[] = []
+  let alternatives: Piece[][] = [[]]
+  let end = 0
+  let tokensLeft = limits.tokens + source.length / charactersPerPiece
+  for (const [token, text] of source.matchAll(tokenPattern)) {
+    if (--tokensLeft < 0) return undefined
+    end += token.length
+    if (token === '|') alternatives.push([])
+    else if (token === '(?i)') {
+      if (!ignoresCase) return undefined
+    } else if (token.startsWith('(')) {
+      if (outer.push({ start: end - token.length, alternatives }) > limits.depth) return undefined
+      alternatives = [[]]
+    } else if (token.startsWith(')')) {
+      const parent = outer.pop()
+      if (parent === undefined) return undefined
+      const group = { source: source.slice(parent.start, end), alternatives: token === ')' ? alternatives : undefined }
+      alternatives = parent.alternatives
+      alternatives.at(-1)?.push(group)
+    } else alternatives.at(-1)?.push({ source: token, isText: text !== undefined })
+  }
+  return end === source.length && outer.length === 0 ? alternatives : undefined
+}
+
+/** Turns `x(a|b|c)` into `xa`, `xb` and `xc`. */
+function expandLargestGroup(written: Sequence): readonly Sequence[] {
+  if (written.every(({ alternatives }) => alternatives === undefined)) return [written]
+  const pieces = withoutParentheses(written)
+  const counts = pieces.map(({ source, alternatives }) => (alternatives === undefined ? 0 : source.split('|').length))
+  const most = counts.reduce((one, other) => Math.max(one, other), 0)
+  if (most < minAlternatives) return [pieces]
+  const at = counts.indexOf(most)
+  const [before, after] = [pieces.slice(0, at), pieces.slice(at + 1)]
+  const added = most * (sourceOf(before.concat(after)).length + charactersPerPiece * pieces.length)
+  const { length } = sourceOf(pieces)
+  if (added > Math.min(limits.growth * length, limits.addedLength + 3 * length)) return [pieces]
+  return pieces[at]?.alternatives?.flatMap(expandLargestGroup).map((inner) => before.concat(inner, after)) ?? []
+}
+
+/** Turns `(a)(b)` into `ab`. */
+function withoutParentheses(pieces: Sequence): Sequence {
+  return pieces.flatMap((piece) =>
+    piece.alternatives?.length === 1 ? withoutParentheses(piece.alternatives.flat()) : piece,
   )
-  const hashOf = (text: string): number => {
-    let hash = 0
-    for (const column of columns) hash = (31 * hash + text.charCodeAt(column)) & 0xffffff
-    return hash
-  }
-  const byHash = Map.groupBy(heads, hashOf)
-  // A dot that matches an emoji takes two code units, which shifts the columns after it.
-  const mayShift = heads.some((head) => head.slice(0, columns.at(-1)).includes(anyCharacter))
-  return (text) => (mayShift && /[\ud800-\udbff]/.test(text) ? heads : (byHash.get(hashOf(text)) ?? none))
 }
 
-const none: readonly string[] = []
-
-/** If the text begins with one of the heads, returns the position after it, and otherwise -1. */
-function endOfAny(heads: readonly string[], text: string): number {
-  for (const head of heads) {
-    let at = 0
-    let index = 0
-    for (; index < head.length && at < text.length; index++) {
-      const found = text.codePointAt(at) as number
-      const wanted = head.charCodeAt(index)
-      if (wanted === newline ? found === newline : found !== wanted) break
-      at += found > 0xffff ? 2 : 1
-    }
-    if (index === head.length) return at
+/** Joins adjacent texts, and removes the anchors that a matcher has anyway. */
+function simplify(pieces: Sequence): Sequence {
+  const joined: Piece[] = []
+  for (const piece of pieces) {
+    if (piece.isText && joined.at(-1)?.isText)
+      joined.push({ source: joined.pop()?.source + piece.source, isText: true })
+    else if (piece.source !== '^' || joined.length > 0) joined.push(piece)
   }
-  return -1
+  while (joined.at(-1)?.source === '$') joined.pop()
+  return joined
 }
 
-const newline = anyCharacter.charCodeAt(0)
+/** The name of an alternative is its rarest text. In `https?://db-1|https?://db-2`, that is not `http`. */
+function entriesOf(sequences: readonly Sequence[], ignoresCase: boolean): readonly ListEntry[] {
+  const uses = new Map<string, number>()
+  const usesOf = ({ source }: Piece): number => uses.get(source) ?? 0
+  for (const pieces of sequences)
+    for (const piece of pieces) if (piece.isText) uses.set(piece.source, usesOf(piece) + 1)
+  return sequences.map((pieces) => {
+    const byRarity = pieces.filter(({ isText }) => isText).sort((one, other) => usesOf(one) - usesOf(other))
+    const texts = byRarity.map(({ source }) => textOf(ignoresCase ? source.toLowerCase() : source))
+    const at = byRarity[0] === undefined ? -1 : pieces.indexOf(byRarity[0])
+    const before = at < 0 ? '' : sourceOf(pieces.slice(0, at))
+    return { before, name: texts[0] ?? '', after: sourceOf(pieces.slice(at + 1)), texts }
+  })
+}
 
-/** Keeps the length. For RE2, the Kelvin sign is a form of `k`, and the long s one of `s`. */
-function foldCase(text: string): string {
-  return text.replace(/[A-Z\u212a]+/g, (letters) => letters.toLowerCase()).replaceAll('ſ', 's')
+function textOf(source: string): string {
+  if (!source.includes('\\')) return source.replaceAll('.', anyCharacter)
+  return source.replace(/\\(.)|\./g, (_, escaped?: string) => escaped ?? anyCharacter)
+}
+
+function sourceOf(pieces: Sequence): string {
+  return pieces.reduce((joined, { source }) => joined + source, '')
 }

@@ -28,8 +28,8 @@ export function literalsTest(source: string): Test | undefined {
  * `db.eu|web`, these are `[['db', 'eu'], ['web']]`.
  */
 export function requiredLiterals(source: string): readonly (readonly string[])[] {
-  const heads = source.length > maxLength ? undefined : splitList(source)?.groups.flatMap(({ heads }) => heads)
-  return heads?.map((head) => head.split(anyCharacter)) ?? parse(source).map(literalsIn)
+  const entries = source.length > maxLength ? undefined : splitList(source)?.groups.flat()
+  return entries?.map(({ texts }) => texts.flatMap((text) => text.split(anyCharacter))) ?? parse(source).map(literalsIn)
 }
 
 function parse(source: string): Alternatives {

@@ -6,7 +6,8 @@ import { RE2JSSyntaxException, RE2Set } from 're2js'
 import { withoutGroupNames, withRe2jsClassNames } from './regexp-dialect.ts'
 import { RegexpSyntaxError } from './regexp-error.ts'
 import { fastTest } from './regexp-fast-path.ts'
-import { listTest, type RegexpList, splitList } from './regexp-list.ts'
+import { type RegexpList, splitList } from './regexp-list.ts'
+import { ListSearch } from './regexp-list-search.ts'
 import { literalsTest } from './regexp-literals.ts'
 import { estimateSize } from './regexp-size.ts'
 
@@ -22,19 +23,34 @@ const maxCachedTextLength = 256
  */
 const maxDfaMemory = 50_000
 
+/**
+ * The maximum work of one match in the main thread. The work of a match is the size of the regular expression,
+ * multiplied by the length of the text. One unit takes up to 50 ns, so the maximum takes 0.5 ms. Nearly all matches in
+ * practice take far less.
+ */
+export const maxWork = 10_000
+
 /** A valid pattern, which must match the whole text. `.` does not match a newline. */
 export class Regexp {
   readonly source: string
   readonly #test: Test
+  readonly #list: ListSearch | undefined
 
   /** Throws a RegexpSyntaxError with the message of Go's regexp package if the pattern is invalid. */
   constructor(source: string) {
     this.source = source
-    this.#test = fastTest(source) ?? testOfList(source) ?? testByEngine(source)
+    const simple = fastTest(source)
+    this.#list = simple === undefined ? searchOfList(source) : undefined
+    this.#test = simple ?? (this.#list === undefined ? testByEngine(source) : testOfList(this.#list, source))
   }
 
   matches(text: string): boolean {
     return this.#test(text)
+  }
+
+  /** Like `matches` for a list of hosts, if that takes no more than `maxWork`. Otherwise, returns undefined. */
+  matchesQuickly(text: string): boolean | undefined {
+    return this.#list?.matches(text, maxWork)
   }
 
   toString(): string {
@@ -50,16 +66,21 @@ export function regexpSize(source: string): number {
   if (fastTest(source) !== undefined) return 0
   if (source.length > maxExaminedLength) return source.length
   const list = splitList(source)
-  return list === undefined ? estimateSize(source) : sizeOfList(list)
+  return list?.isAnchored ? sizeOfList(list) : estimateSize(source)
 }
 
-/** To compare so many characters of heads takes no longer than one instruction of the engine for a short text. */
+/** Whether the pattern is a list of hosts that the main thread may parse, whatever its `regexpSize`. */
+export function isShortList(source: string): boolean {
+  return source.length <= maxExaminedLength && splitList(source) !== undefined
+}
+
+/** To compare so many characters of names takes no longer than one instruction of the engine for a short text. */
 const charactersPerInstruction = 100
 
 function sizeOfList({ groups }: RegexpList): number {
   let size = 0
-  for (const { heads, tail } of groups)
-    size += Math.ceil(`${heads}|`.length / charactersPerInstruction) + estimateSize(tail)
+  for (const { 0: entry, length } of groups)
+    size += 1 + Math.ceil((length * (entry.name.length + 1)) / charactersPerInstruction) + estimateSize(entry.after)
   return size
 }
 
@@ -110,7 +131,7 @@ export function isLargeRegexp(sources: readonly string[]): boolean {
 export function validateRegexp(source: string): void {
   // Simple patterns are valid. `isLargeRegexp` does not count them, so a long list of literals would be parsed in the
   // main thread.
-  if ((fastTest(source) ?? testOfList(source)) === undefined) engineTest(source)
+  if ((fastTest(source) ?? searchOfList(source)) === undefined) engineTest(source)
 }
 
 /**
@@ -129,9 +150,21 @@ function anchored(source: string): string {
   return `^(?:${source})$`
 }
 
-function testOfList(source: string): Test | undefined {
+function searchOfList(source: string): ListSearch | undefined {
   const list = splitList(source)
-  return list && listTest(list, (tail) => fastTest(tail) ?? testByEngine(tail))
+  return list && new ListSearch(list, (part) => fastTest(part) ?? testByEngine(part))
+}
+
+/** If names can be anywhere in a text, the search could take quadratic time. The engine then takes over. */
+function testOfList(list: ListSearch, source: string): Test {
+  const limit = list.isAnchored ? Number.POSITIVE_INFINITY : maxWork
+  let engine: Test | undefined
+  return (text) => {
+    const result = list.matches(text, limit)
+    if (result !== undefined) return result
+    engine ??= testByEngine(source)
+    return engine(text)
+  }
 }
 
 function testByEngine(source: string): Test {

@@ -11,15 +11,18 @@ interface Lists {
   readonly kind: 'silences' | 'routes'
   readonly lists: number
   readonly hosts: number
+  /** True if each host is written as `.*HOST.*`. */
+  readonly hasWildcards?: boolean
 }
 
 const groupSize = 20
 const hostOf = (index: number): string => `app-${index}.prod.example.org`
 
 /** Every second host is listed, so each group has alerts to notify. */
-function patternsOf({ lists, hosts }: Lists): readonly string[] {
+function patternsOf({ lists, hosts, hasWildcards }: Lists): readonly string[] {
   return Array.from({ length: lists }, (_, list) => {
     const names = Array.from({ length: hosts }, (_, host) => hostOf(2 * (list * hosts + host)))
+    if (hasWildcards) return names.map((name) => `.*${name}.*`).join('|')
     return hosts > 5 ? `(${names.join('|')}):9100` : names.map((name) => `${name}:9100`).join('|')
   })
 }
@@ -34,10 +37,10 @@ function silenceOf(value: string): Buffer {
 }
 
 function withLists(options: Lists): Scenario {
-  const { kind, lists, hosts } = options
-  const what = `${lists} ${kind} of ${hosts} hosts each`
+  const { kind, lists, hosts, hasWildcards } = options
+  const what = `${lists} ${kind} of ${hosts} hosts each${hasWildcards ? ', between wildcards' : ''}`
   return defineScenario<{ readonly count: number }, { readonly server: Server; readonly sink: Sink }>({
-    name: `ordinary-hosts-${lists}-${kind}`,
+    name: `ordinary-hosts-${hasWildcards ? 'wildcards' : `${lists}-${kind}`}`,
     title: `New alerts beside ${what}, until each group is notified`,
     sizes: { full: { count: 5000 }, short: { count: 1000 } },
     measures: ({ count }) => [
@@ -85,5 +88,6 @@ receivers: [{ name: listed }, { name: team, webhook_configs: [{ url: '${sink.url
 export const hostLists: readonly Scenario[] = [
   withLists({ kind: 'silences', lists: 30, hosts: 50 }),
   withLists({ kind: 'routes', lists: 30, hosts: 50 }),
+  withLists({ kind: 'routes', lists: 30, hosts: 50, hasWildcards: true }),
   withLists({ kind: 'silences', lists: 500, hosts: 5 }),
 ]

@@ -36,12 +36,14 @@ export function withAlertName(
   caller?: Pick<Invocation, 'isAmtool' | 'io'>,
 ): readonly string[] {
   return operands.flatMap((text, index) => {
-    const matchers = isMatcher(text, mode) ? [text] : matchersIn(text, mode)
+    const mistake = mistakeIn(text, mode)
+    const matchers = mistake === undefined ? [text] : matchersIn(text, mode)
     if (matchers.length > 0) return matchers
     if (index > 0) return text
     const byName = `alertname=${goQuote(text)}`
     if (!/[=~{]/.test(text)) return byName
-    const problem = `${text} is no valid matcher, such as instance="db-1" or job=~"db.*"`
+    const cause = mistake?.includes('regexp') ? ` (${mistake})` : ', such as instance="db-1" or job=~"db.*"'
+    const problem = `${text} is no valid matcher${cause}`
     if (!caller?.isAmtool) throw new CommandLineError(`${problem}. If it really is an alert's name, write '${byName}'`)
     caller.io.stderr(`amtool: warning: ${problem}, so it is read as the name of an alert\n`)
     return byName
@@ -58,12 +60,13 @@ function matchersIn(text: string, mode: MatcherMode): readonly string[] {
   }
 }
 
-function isMatcher(text: string, mode: MatcherMode): boolean {
+/** Says why the text is not one matcher. Returns undefined if it is. */
+function mistakeIn(text: string, mode: MatcherMode): string | undefined {
   try {
     parseMatcher(text, mode)
-    return true
-  } catch {
-    return false
+    return undefined
+  } catch (error) {
+    return errorMessage(error)
   }
 }
 

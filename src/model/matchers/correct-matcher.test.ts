@@ -27,6 +27,8 @@ test.each([
   ['instance="db-1"', 'instance="db-1:9100"'],
   ['instance="db-2"', 'instance=~"db-2:9100|db-2:9187"'],
   ['instance=~"db-1|db-10:9100"', 'instance=~"db-10:9100|db-1:9100"'],
+  ['instance=~"db.1|db.2"', 'instance=~"(db.1|db.2):.*"'],
+  ['pod=~"check.ut|orders"', 'pod=~"(check.ut|orders).*"'],
   ['node="web-1:9100"', 'node="web-1"'],
   ['host="web-1"', 'node="web-1"'],
   ['alertname="db-1"', 'instance="db-1:9100"'],

@@ -68,6 +68,9 @@ function correctWhole(matcher: Matcher, known: KnownLabels): Matcher | undefined
   if (renamed !== undefined || type.startsWith('!')) return renamed
   const pattern = (source: string) => matching(tryMatcher('=~', name, source))
   const near = nearValues(value, values)
+  const whole = value.includes('|') ? `(${value})` : value
+  // For a list of addresses, `10.0.0.1.*` would also match 10.0.0.19.
+  const withPorts = whole === value ? undefined : pattern(`${whole}:.*`)
   return (
     pattern(withWildcards(value)) ??
     (type === '=' && near.length > 0 && near.length <= maxListedValues
@@ -76,7 +79,7 @@ function correctWhole(matcher: Matcher, known: KnownLabels): Matcher | undefined
     (type === '=' && near.length === 0 ? (inOtherLabel(matcher, known) ?? withPort(matcher, values)) : undefined) ??
     (type === '=' && /\d$/.test(value) && near.length === 0
       ? undefined
-      : (pattern(`${value}.*`) ?? pattern(`.*${value}.*`)))
+      : (withPorts ?? pattern(`${whole}.*`) ?? pattern(`.*${whole}.*`)))
   )
 }
 

@@ -84,6 +84,7 @@ describe('an invalid mail is neither sent nor retried', () => {
     [{ html: '{{ fail }}' }, 'the template of html failed: template: :1: no'],
     [{ from: 'a@x, b@x' }, 'from must contain exactly one address, and contains 2'],
     [{ from: 'undisclosed-recipients:;' }, 'from must contain exactly one address, and contains 0'],
+    [{ to: '@example.org' }, expect.stringMatching(/^the part of to before the @ is empty .*group_by$/)],
     [{ from: 'Am' }, 'invalid address in from: missing @ at the end'],
     [
       { to: ' ' },

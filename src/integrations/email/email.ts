@@ -185,6 +185,8 @@ function credentialsOf({ config, readFile }: Pick<RequestInput<EmailConfig>, 'co
 }
 
 function parseAddresses(option: string, text: string): readonly Address[] {
+  // As from `{{ .CommonLabels.owner }}@example.org`.
+  if (/^\s*@/.test(text)) throw new IntegrationError(emptyOptionMessage(`the part of ${option} before the @`))
   if (/^[\s,]*$/.test(text)) throw new IntegrationError(emptyOptionMessage(option))
   try {
     return parseAddressList(text)

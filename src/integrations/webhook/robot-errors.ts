@@ -25,7 +25,7 @@ export function findRobotError(body: string): RobotError | undefined {
   const { dingtalk, wecom, feishu } = temporaryCodes
   if (typeof errcode === 'number' && isComplaint(errmsg) && (errcode === -1 || errcode > 40_000)) {
     const advice = 'for a robot of DingTalk or WeCom, copy dingtalk.yml or wecom-robot.yml from config/examples'
-    return { isTemporary: [...dingtalk, ...wecom].includes(errcode), advice }
+    return robotError([...dingtalk, ...wecom].includes(errcode), advice)
   }
   if (
     typeof code === 'number' &&
@@ -33,9 +33,16 @@ export function findRobotError(body: string): RobotError | undefined {
     (/^(?:9499|190\d\d|112\d\d)$/.test(`${code}`) || feishu.includes(code))
   ) {
     const advice = 'for a robot of Feishu, copy feishu.yml from config/examples'
-    return { isTemporary: feishu.includes(code) || body.includes('too many request'), advice }
+    return robotError(feishu.includes(code) || body.includes('too many request'), advice)
   }
   return undefined
+}
+
+function robotError(isTemporary: boolean, example: string): RobotError {
+  const cause = isTemporary
+    ? 'the robot is busy or gets too many messages, so consider a rate_limit'
+    : "check the body, and the robot's key, keywords and signature"
+  return { isTemporary, advice: `${cause}; ${example}` }
 }
 
 function isComplaint(message: unknown): boolean {

@@ -13,6 +13,8 @@ const answers: Record<string, string> = {
   dingtalk: '{"errcode":40035,"errmsg":"missing parameter json"}',
   wecom: '{"errcode":40008,"errmsg":"invalid message type"}',
   feishu: '{"code":19002,"data":{},"msg":"params error, msg_type need"}',
+  keyword: '{"errcode":310000,"errmsg":"keywords not in content"}',
+  busy: '{"errcode":130101,"errmsg":"send too fast"}',
   bridge: '{"code":200,"msg":"sent"}',
   gateway: '{"errcode":200000,"errmsg":"success"}',
 }
@@ -113,6 +115,8 @@ describe('a receiver', () => {
     ['dingtalk', /missing parameter json.*dingtalk\.yml/],
     ['wecom', /invalid message type.*wecom-robot\.yml/],
     ['feishu', /msg_type need.*feishu\.yml/],
+    ['keyword', /not in content.*the robot's key, keywords/],
+    ['busy', /send too fast.*rate_limit/],
     ['templated', /can't evaluate field Labels/],
   ])('%s shows its error in the log, the explanation and a test', async (alertname, error) => {
     await fire({ alertname })
@@ -168,7 +172,7 @@ describe('a silence', () => {
     [['silence', 'add', 'x=y', '--duration=1M'], 1, '1m for a minute, or 30d for a month'],
     [['silence', 'add', 'x=y', '--duration=1H30M'], 0, '-'],
     [['silence', 'add', 'job~node'], 1, 'is no valid matcher'],
-    [['silence', 'add', 'job=~*node'], 1, 'is no valid matcher'],
+    [['silence', 'add', 'job=~*node'], 1, 'is no valid matcher (error parsing regexp: missing argument to repetition'],
     [['silence', 'add', '{}'], 1, 'is no valid matcher'],
     [['amtool', 'silence', 'add', 'job~node'], 0, 'warning: job~node is no valid matcher'],
   ])('%j', async (words, code, text) => {

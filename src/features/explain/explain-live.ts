@@ -1,4 +1,4 @@
-// Explains the current or a later time from the running server. The history only adds to that, so the answer does not
+// Explains the present or a later time from the running server. The history only adds to that, so the answer does not
 // depend on it.
 
 import type { ExplainedGroup } from '../../alerting/explain/explain-alert.ts'
@@ -17,7 +17,7 @@ import { wireGroup, wireTrace } from './wire-explanation.ts'
 /** How long an explanation waits for a part of the history that it can do without. */
 const historyPatience: Duration = 4 * second
 
-/** Explains the current, or a later time. */
+/** Explains the present, or a later time. */
 export async function explainLive(
   deps: ExplainDeps,
   subject: Subject & { readonly isLater: boolean },
@@ -114,7 +114,7 @@ async function notFiringOutcomes(deps: ExplainDeps, subject: LiveSubject): Promi
 }
 
 /**
- * The current can be explained without the history, whose file may be unusable or whose disk may have stalled. The
+ * The present can be explained without the history, whose file may be unusable or whose disk may have stalled. The
  * Status page reports both.
  */
 export async function unlessUnavailable<T>(

@@ -138,7 +138,7 @@ function stormSection({ scenarios }: BenchResult): string {
     ])
   return `## A storm
 
-One team's alerts arrive at once, each in a group of its own, while another team gets a new alert every 250 ms. Each cell has Tocsin's median, and then Alertmanager's.
+One team's alerts arrive at once, each in a group of its own, while another team gets a new alert every 250 ms. Each cell has Tocsin's figure from one round, and then Alertmanager's.
 Alertmanager has the same integration, without Tocsin's options, so its rows also show how much the figures vary.
 
 ${tableOf([["The storm's receiver", "The other team's page is late by", 'CPU time', 'Peak of memory'], ...rows])}`

@@ -5,8 +5,9 @@ import { ratio } from './figures.ts'
 import { logScale } from './scale.ts'
 import { colors, svgDocument, svgText } from './svg.ts'
 
-const width = 900
-const labels = 450
+/** The average for a label in a wide font, such as DejaVu Sans. */
+const characterWidth = 6.5
+const barsWidth = 380
 const right = 70
 const top = 92
 const rowHeight = 24
@@ -15,9 +16,11 @@ export function ratioChart(measures: readonly MeasureResult[]): string {
   const rows = measures
     .map((measure) => ({ label: measure.title, ratio: ratioOf(measure) }))
     .sort((one, other) => other.ratio - one.ratio)
+  const labels = Math.ceil(characterWidth * Math.max(...rows.map(({ label }) => label.length)))
+  const width = labels + barsWidth + right
   const values = rows.map(({ ratio }) => ratio)
   const scale = logScale(Math.min(0.5, ...values), Math.max(10, ...values))
-  const across = (value: number): number => labels + scale.place(value) * (width - labels - right)
+  const across = (value: number): number => labels + scale.place(value) * barsWidth
   const bottom = top + rows.length * rowHeight
   const even = across(1)
   return svgDocument({ width, height: bottom + 40, title: 'How many times better Tocsin is than Alertmanager' }, [

@@ -32,13 +32,13 @@ export function writeReadmes({ scenarios }: BenchResult): void {
     `- **Memory on an ordinary day** with 1,000 alerts: Tocsin needs ${day[0]} MiB, and Alertmanager ${day[1]} MiB.`,
     `- **Memory with 100,000 alerts:** Tocsin needs ${many[0]} MiB, and Alertmanager ${many[1]} MiB.`,
     `- **Listing 10,000 alerts** takes Tocsin ${list[0]} ms, and Alertmanager ${list[1]} ms.`,
-    `- **A storm** of 10,000 groups delays another team's page by up to ${late[0]} ms in Tocsin, and ${late[1]} ms in Alertmanager. With 1,000 groups, Tocsin has no advantage.`,
+    `- **A storm** of 10,000 groups delays another team's page by up to ${late[0]} ms in Tocsin, and ${late[1]} ms in Alertmanager. With 1,000 groups, Tocsin has no reliable advantage.`,
   ])
   const chinese = withLines(read('README.zh-CN.md').replace(marker(before), marker(english)), [
     `- **日常内存**（1,000 条告警）：Tocsin 为 ${day[0]} MiB，Alertmanager 为 ${day[1]} MiB。`,
     `- **100,000 条告警时的内存**：Tocsin 为 ${many[0]} MiB，Alertmanager 为 ${many[1]} MiB。`,
     `- **列出 10,000 条告警**：Tocsin 耗时 ${list[0]} 毫秒，Alertmanager 耗时 ${list[1]} 毫秒。`,
-    `- **告警风暴**：10,000 个分组时，另一个团队的通知在 Tocsin 中最多延迟 ${late[0]} 毫秒，在 Alertmanager 中为 ${late[1]} 毫秒。1,000 个分组时，Tocsin 没有优势。`,
+    `- **告警风暴**：10,000 个分组时，另一个团队的通知在 Tocsin 中最多延迟 ${late[0]} 毫秒，在 Alertmanager 中为 ${late[1]} 毫秒。1,000 个分组时，Tocsin 没有稳定的优势。`,
   ])
   writeFileSync(join(project, 'README.md'), english)
   writeFileSync(join(project, 'README.zh-CN.md'), chinese)

@@ -6,6 +6,7 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import Database from 'better-sqlite3'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
+import { withoutTermination } from '../../platform/event-loop/workers/termination-guard.ts'
 import { indexText } from './full-text.ts'
 import { emptyBacklog } from './history-backlog.ts'
 import type {
@@ -70,7 +71,8 @@ export class HistoryDatabase implements Disposable {
     this.#retention = retention
     this.maxSize = maxSize
     this.#clock = clock
-    this.#database = new Database(path)
+    // The first database loads SQLite's addon, which aborts the process if it is interrupted.
+    this.#database = withoutTermination(() => new Database(path))
     try {
       this.#database.pragma('locking_mode = EXCLUSIVE')
       // This affects only a new file, which can then give space back.

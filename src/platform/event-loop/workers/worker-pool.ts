@@ -7,6 +7,7 @@ import { type Transferable, Worker } from 'node:worker_threads'
 import { type Duration, minute } from '../../../model/time/instant.ts'
 import type { Clock, Timer } from '../clock.ts'
 import { FairQueue, type QueueKey } from '../fair-queue.ts'
+import { createGuard, type TerminationGuard, terminateWhenSafe } from './termination-guard.ts'
 import { type CallBack, cloneableError, type FromWorker, type Jobs, type ToWorker } from './worker-protocol.ts'
 
 /** A thread that has not finished its job after this time is taken to hang, unless the job has a limit of its own. */
@@ -85,6 +86,7 @@ interface Task {
 /** A thread and the task that it is running. */
 interface Thread {
   readonly worker: PoolWorker
+  readonly guard: TerminationGuard
   task?: Task | undefined
   /**
    * The timer that terminates the thread. It fires after `maxTime` while a task is running, and otherwise after
@@ -187,12 +189,14 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
 
   #startThread(): Thread {
     const { file, maxHeap, startWorker } = this.#options
+    const guard = createGuard()
     const worker: PoolWorker =
       startWorker?.(file) ??
       new Worker(file, {
+        workerData: { guard },
         resourceLimits: maxHeap === undefined ? {} : { maxOldGenerationSizeMb: maxHeap },
       })
-    const thread: Thread = { worker }
+    const thread: Thread = { worker, guard }
     this.#threads.add(thread)
     worker.on('message', (message: FromWorker) => this.#receive(thread, message))
     worker.on(
@@ -282,6 +286,6 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
     thread.timer?.cancel()
     thread.task?.reject(error)
     this.#assign()
-    await thread.worker.terminate()
+    await terminateWhenSafe(thread.guard, () => thread.worker.terminate())
   }
 }

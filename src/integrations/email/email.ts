@@ -185,7 +185,7 @@ function credentialsOf({ config, readFile }: Pick<RequestInput<EmailConfig>, 'co
 }
 
 function parseAddresses(option: string, text: string): readonly Address[] {
-  // As from `{{ .CommonLabels.owner }}@example.org`.
+  // Without the label, `{{ .CommonLabels.owner }}@example.org` renders as `@example.org`.
   if (/^\s*@/.test(text)) throw new IntegrationError(emptyOptionMessage(`the part of ${option} before the @`))
   if (/^[\s,]*$/.test(text)) throw new IntegrationError(emptyOptionMessage(option))
   try {

@@ -32,11 +32,12 @@ const newline = anyCharacter.charCodeAt(0)
 /** To compare so many characters is one unit of work: the engine's time for one instruction and one character. */
 const charactersPerUnit = 10
 
+/** A compiled list of hosts. Its names are in a trie, so a text is compared with only a few of them. */
 export class ListSearch {
   readonly isAnchored: boolean
   readonly #ignoresCase: boolean
   readonly #tree: Tree
-  /** Of the current call of `matches`. */
+  /** The work that the current call of `matches` has done so far. */
   #work = 0
 
   /** @param compile returns a test of whether a pattern matches a whole text, or throws if it is invalid */
@@ -112,7 +113,7 @@ function groupOf({ before, name, after }: ListEntry, compile: (source: string) =
   }
 }
 
-/** @param from the names are equal before this column */
+/** Builds the trie for names that are equal before the column `from`. */
 function treeOf(names: readonly Name[], from: number): Tree {
   if (names.length === 1) return { names, column: from, branches: undefined }
   const first = names[0]?.name ?? ''

@@ -44,9 +44,10 @@ const limits = {
   sizeAroundNames: 400,
 }
 
-/** A piece costs about as much time as so many characters. */
+/** The limits count a piece as this many characters, because it is an object of its own. */
 const charactersPerPiece = 10
 
+/** A part of an alternative. `db-\d+(:80)?` has three: `db-`, `\d+` and `(:80)?`. */
 interface Piece {
   readonly source: string
   /** True for characters and dots that are not repeated. */
@@ -56,7 +57,8 @@ interface Piece {
 }
 type Sequence = readonly Piece[]
 
-// The grammar leaves out flags and `\Q`, which affect what follows them, and whatever could tell emoji apart.
+// The grammar leaves out flags and `\Q`, which affect what follows them. It also leaves out `\p` and `\x`, which could
+// match a particular emoji: the search replaces each emoji with U+FFFD.
 const character = String.raw`(?:[\w .:/,@=#%&~-]|\\[!-/:-@[-_{-~])`
 const characterClass = String.raw`\\[dswDSW]|\[\^?(?:[\w .:/,|-]|\\[dsw./-])+\]`
 const repetition = String.raw`(?:[*+?]|\{\d{1,2}(?:,\d{0,2})?\})\??`

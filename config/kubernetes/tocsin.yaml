@@ -89,7 +89,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: tocsin
-          image: tocsin:0.7.0
+          image: tocsin:0.8.0
           args:
             - --config.file=/etc/alertmanager/alertmanager.yml
             - --storage.path=/alertmanager

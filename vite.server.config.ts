@@ -37,7 +37,7 @@ export default defineConfig(({ mode }) => ({
     ssr: isWorker(mode) ? `src/${mode}.ts` : 'src/main.ts',
     outDir: 'dist',
     emptyOutDir: false,
-    target: 'node22.19',
+    target: 'node24.5',
     sourcemap: true,
     // Keeps the names of functions in stack traces.
     minify: false,

@@ -1,4 +1,4 @@
-// A real API server of Kubernetes with etcd and RBAC, but without nodes and controllers. install.sh installs the
+// A real API server of Kubernetes with etcd and RBAC, but without nodes and controllers. The set-up installs the
 // programs.
 
 import { existsSync } from 'node:fs'

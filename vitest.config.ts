@@ -65,6 +65,7 @@ export default defineConfig({
     isolate: false,
     // Node.js runs the sources as they are, which is faster.
     experimental: { viteModuleRunner: false },
+    setupFiles: ['test/support/fail-on-bugs.ts'],
     reporters: ['minimal', new ProgressReporter(), ...(report === undefined ? [] : ['json'])],
     ...(report !== undefined && { outputFile: { json: report } }),
     tags: [

@@ -1,9 +1,9 @@
 // The entry point of the thread that reads and writes the databases of the data directory. `DiskThread` starts it.
 
 import { workerData } from 'node:worker_threads'
-import { errorMessage } from './model/error-message.ts'
 import type { TocsinEvent } from './model/events/event.ts'
 import { EventBus } from './model/events/event-bus.ts'
+import { onBugReport, reportIfBug } from './platform/bug-reports.ts'
 import { SystemClock } from './platform/event-loop/clock.ts'
 import { callMethod } from './platform/storage/sqlite/disk.ts'
 import { DiskFiles } from './platform/storage/sqlite/disk-files.ts'
@@ -27,11 +27,12 @@ bus.listen({
   'storage recovered': passOn,
   'storage quarantined': passOn,
 })
+onBugReport((report) => passOn({ type: 'bug reported', ...report }))
 
 port.on('message', async ({ id, method, parameters }: DiskCall) => {
   try {
     post({ id, result: await callMethod(files, method, parameters) })
   } catch (error) {
-    post({ id, error: errorMessage(error), code: error instanceof StorageError ? error.code : undefined })
+    post({ id, error: reportIfBug(error, 'disk thread'), code: error instanceof StorageError ? error.code : undefined })
   }
 })

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { apiFixture, fixtureConfig } from '../../test/support/api-fixture.ts'
 import { ManualClock, settle } from '../../test/support/manual-clock.ts'
+import { takeReportedBugs } from '../../test/support/reported-bugs.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 import { second } from '../model/time/instant.ts'
 import type { HttpObserver, ObservedRequest } from './http-metrics.ts'
@@ -184,6 +185,9 @@ describe('management', () => {
       const { server } = apiFixture({ deps: { config } })
       const response = await server.inject(path)
       expect([response.statusCode, response.json()]).toEqual([500, { code: 500, message: 'internal server error' }])
+      expect(takeReportedBugs()).toEqual([
+        { where: `GET ${path}`, stack: expect.stringMatching(/^Error\nat .*config/) },
+      ])
     },
   )
 })

@@ -21,6 +21,7 @@ import { tracedRequests } from './plugins/traced-requests.ts'
 import { ReadModel } from './read-model/read-model.ts'
 import { watchedPosts } from './refused-posts.ts'
 import { PublicError, problemResponse } from './response/api-response.ts'
+import { reportHandlerError } from './response/handler-error.ts'
 import { sendTextResponse, writeApiResponse } from './response/send-response.ts'
 import { errorText, redirect } from './response/text-response.ts'
 import { coreRoutes } from './tocsin/core-routes.ts'
@@ -130,7 +131,8 @@ function refuseSchema(): never {
  * Responds to errors of fastify and to unexpected errors of handlers. Clients never see the message of an unexpected
  * error.
  */
-function sendError(error: FastifyError, _request: FastifyRequest, reply: FastifyReply): void {
+function sendError(error: FastifyError, request: FastifyRequest, reply: FastifyReply): void {
+  reportHandlerError(error, request)
   if (reply.responder === 'timeout') return
   reply.responder = 'handler'
   const status = error.statusCode ?? 500

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../test/support/manual-clock.ts'
+import { takeReportedBugs } from '../../test/support/reported-bugs.ts'
 import { hour, minute } from '../model/time/instant.ts'
 import { Logger } from '../platform/telemetry/logger.ts'
 import { RestartPolicy } from './restart-policy.ts'
@@ -20,7 +21,8 @@ test('exits at once after an uncaught exception', async () => {
   policy.uncaughtException(new Error('a bug'))
   await clock.advance(0)
   expect(exits).toEqual([11])
-  expect(lines[0]).toContain('msg="Uncaught exception" err="Error: a bug')
+  expect(lines[0]).toContain('msg="Uncaught exception" err="a bug"')
+  expect(takeReportedBugs()).toMatchObject([{ stack: expect.stringContaining('restart-policy.test.ts') }])
 })
 
 test('exits ten minutes after the start at the earliest, so a crash loop still notifies', async () => {
@@ -30,6 +32,7 @@ test('exits ten minutes after the start at the earliest, so a crash loop still n
   expect(exits).toEqual([])
   await clock.advance(hour)
   expect(exits).toEqual([10])
+  expect(takeReportedBugs()).toHaveLength(3)
 })
 
 test('continues after an unhandled rejection', async () => {
@@ -38,6 +41,7 @@ test('continues after an unhandled rejection', async () => {
   await clock.advance(hour)
   expect(exits).toEqual([])
   expect(lines).toHaveLength(1)
+  expect(takeReportedBugs()).toEqual([{ where: 'unhandled rejection', stack: 'a thrown string' }])
 })
 
 test('a server that stops in the meantime is not kept alive by the planned exit', () => {
@@ -45,4 +49,5 @@ test('a server that stops in the meantime is not kept alive by the planned exit'
   policy.uncaughtException(new Error('a bug'))
   policy[Symbol.dispose]()
   expect(clock.pending).toBe(0)
+  expect(takeReportedBugs()).toHaveLength(1)
 })

@@ -1,6 +1,7 @@
 // Decides what happens after an error that no code has caught. docs/architecture/event-loop.md explains the reasons.
 
 import { type Duration, type Instant, minute, second } from '../model/time/instant.ts'
+import { reportBug } from '../platform/bug-reports.ts'
 import type { Clock, Timer } from '../platform/event-loop/clock.ts'
 import type { Logger } from '../platform/telemetry/logger.ts'
 
@@ -23,11 +24,13 @@ export interface RestartPolicyOptions {
  */
 export class RestartPolicy implements Disposable {
   readonly #options: RestartPolicyOptions
+  readonly #rejections: Logger
   readonly #earliestExit: Instant
   #plannedExit: Timer | undefined
 
   constructor(options: RestartPolicyOptions) {
     this.#options = options
+    this.#rejections = options.logger.throttled()
     this.#earliestExit = options.clock.now() + minUptime
   }
 
@@ -37,7 +40,7 @@ export class RestartPolicy implements Disposable {
    */
   uncaughtException(error: unknown): void {
     const { clock, logger, exit } = this.#options
-    logger.error('Uncaught exception', { err: stackOf(error) })
+    logger.error('Uncaught exception', { err: reportBug(error, 'uncaught exception') })
     if (this.#plannedExit !== undefined) return
     const now = clock.now()
     // The delay is limited to `minUptime`. Without this limit, a wall clock that was set back would postpone the exit.
@@ -51,14 +54,10 @@ export class RestartPolicy implements Disposable {
    * memory are synchronous, so a failed asynchronous operation leaves none of them incomplete.
    */
   unhandledRejection(error: unknown): void {
-    this.#options.logger.error('Unhandled rejection', { err: stackOf(error) })
+    this.#rejections.error('Unhandled rejection', { err: reportBug(error, 'unhandled rejection') })
   }
 
   [Symbol.dispose](): void {
     this.#plannedExit?.cancel()
   }
-}
-
-function stackOf(error: unknown): string {
-  return error instanceof Error ? (error.stack ?? error.message) : String(error)
 }

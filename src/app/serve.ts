@@ -1,8 +1,8 @@
 // Runs the server in this process until a signal or an uncaught error ends it.
 
 import path from 'node:path'
-import { errorMessage } from '../model/error-message.ts'
 import { type Duration, second } from '../model/time/instant.ts'
+import { reportIfBug } from '../platform/bug-reports.ts'
 import { type Clock, SystemClock, type Timer } from '../platform/event-loop/clock.ts'
 import { ConfigError } from '../platform/schema/config-error.ts'
 import type { DiskThread } from '../platform/storage/sqlite/disk-thread.ts'
@@ -134,7 +134,7 @@ function shutdownSignal(): Promise<NodeJS.Signals> {
 function describe(error: unknown, { web, cluster, engine, configFile, overlayFile }: Options): string {
   const otherFiles = [web.configFile, overlayFile, cluster?.tlsConfigFile, engine?.configFile]
   if (!(error instanceof ConfigError) || error.problems.some(({ file }) => otherFiles.includes(file)))
-    return errorMessage(error)
+    return reportIfBug(error, 'start')
   return error.problems.some((problem) => problem.file === configFile && isUnreadable(problem))
     ? `cannot read ${path.resolve(configFile)}: name the configuration file with --config.file`
     : 'the configuration was refused'

@@ -2,16 +2,17 @@
 // configured entry with the network, the clock and the template renderers.
 
 import type { Alert } from '../model/alert.ts'
-import { errorMessage } from '../model/error-message.ts'
 import type { MessageStyle } from '../model/message/message-style.ts'
 import type { Delivery } from '../model/notification.ts'
 import { type Duration, minute } from '../model/time/instant.ts'
+import { reportBug, reportIfBug } from '../platform/bug-reports.ts'
 import { type Clock, withDeadline } from '../platform/event-loop/clock.ts'
 import { abortReason } from '../platform/network/abort-reason.ts'
 import type { HttpRequest, Network } from '../platform/network/network.ts'
 import type { OAuth2Grant } from '../platform/schema/http-client/oauth2.ts'
 import type { Secret } from '../platform/schema/secret.ts'
 import { Budget } from '../platform/template/budget.ts'
+import { TemplateError } from '../platform/template/template-error.ts'
 import {
   type Attempt,
   type IntegrationDefinition,
@@ -224,7 +225,7 @@ async function accessToken(
 ): Promise<string> {
   if (network.accessToken === undefined) throw new IntegrationError('no source of tokens is available')
   return network.accessToken(grant, { owner, signal, refused }).catch((error) => {
-    throw new IntegrationError(errorMessage(error), { retry: true, reason: abortReason(signal) })
+    throw new IntegrationError(reportIfBug(error, 'delivery'), { retry: true, reason: abortReason(signal) })
   })
 }
 
@@ -335,6 +336,7 @@ async function settled(send: () => Promise<SendResult>): Promise<SendResult> {
   } catch (error) {
     if (error instanceof IntegrationError)
       return { sent: false, retry: error.retry, reason: error.reason, error: error.message }
-    return { sent: false, retry: false, reason: 'other', error: errorMessage(error) }
+    const message = error instanceof TemplateError ? error.message : reportBug(error, 'delivery')
+    return { sent: false, retry: false, reason: 'other', error: message }
   }
 }

@@ -83,7 +83,7 @@ export class Member {
         ...receivers.portsOf(this.index, clock, () => !process.hasEnded),
         openStorage: async () => storageOf(process, this.#storage),
         logSink: {
-          write: (line) => void (/listener failed|TypeError|Assertion failed/.test(line) && errors.push(line)),
+          write: (line) => void (/TypeError|Please report this bug/.test(line) && errors.push(line)),
         },
         async expandRecurrence({ now }) {
           await pause(clock, expansionTime)

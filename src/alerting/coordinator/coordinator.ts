@@ -3,10 +3,10 @@
 // config/coordinator.go has the same job.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
-import { errorMessage } from '../../model/error-message.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import { every, pause } from '../../platform/event-loop/clock.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
 import type { Timer } from '../../platform/event-loop/timer-queue.ts'
@@ -255,7 +255,7 @@ export class Coordinator {
     try {
       return this.#build(await loadConfig(scope))
     } catch (error) {
-      const message = errorMessage(error)
+      const message = reportIfBug(error, 'configuration')
       bus.emit({ type: 'config refused', file: configFile, error: message, at: clock.now() })
       throw error
     }

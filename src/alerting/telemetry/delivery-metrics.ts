@@ -1,5 +1,4 @@
-// The metrics about notices, fallbacks and rate limits, which have no series unless these are used, and about bugs in
-// delivery.
+// The metrics about notices, fallbacks and rate limits, which have no series unless these are used, and about bugs.
 
 import type { MetricGroup } from '../../platform/telemetry/exposition.ts'
 import { Counter, gauge } from '../../platform/telemetry/instruments.ts'
@@ -17,7 +16,7 @@ export function deliveryMetrics(): MetricGroup {
   })
   const assertions = new Counter({
     name: 'tocsin_assertions_failed_total',
-    help: 'The total number of times that delivery was in a state that only a bug explains. The log has the details.',
+    help: 'The total number of failed assertions and unexpected exceptions, which only a bug explains. The log has the details.',
   })
   const fallbacks = new Map<string, number>()
   const active = gauge({
@@ -29,6 +28,7 @@ export function deliveryMetrics(): MetricGroup {
     metrics: [notices, held, active, assertions],
     counts: {
       'assertion failed': () => assertions.add(1),
+      'bug reported': () => assertions.add(1),
       'notice queued': () => notices.add(1, 'queued'),
       'notice dropped': () => notices.add(1, 'dropped'),
       'notification held': ({ integration }) => held.add(1, integration.receiver),

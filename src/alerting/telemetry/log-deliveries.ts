@@ -1,4 +1,4 @@
-// Writes the log lines about notices, fallbacks, pauses and rate limits, and about bugs in delivery.
+// Writes the log lines about notices, fallbacks, pauses and rate limits.
 
 import type { Listeners } from '../../model/events/event-bus.ts'
 import { integrationName } from '../../model/integration-name.ts'
@@ -12,7 +12,6 @@ export function logDeliveries({ logger }: { readonly logger: Logger }): Listener
   const loggedDigests = new Map<string, Instant>()
   const pauseLoggedAt = new Map<string, Instant>()
   return {
-    'assertion failed': ({ claim }) => logger.error('Assertion failed. Please report this bug', { claim }),
     'notice queued': ({ receiver, groupKey }) => logger.debug('Notice queued', { receiver, group: groupKey }),
     'notice dropped': ({ receiver, groupKey, reason }) =>
       logger.error('Notice dropped', { receiver, group: groupKey, reason }),

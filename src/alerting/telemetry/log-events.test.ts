@@ -91,6 +91,14 @@ test.each<[what: string, events: readonly TocsinEvent[], lines: readonly string[
     ],
   ],
   [
+    'a bug that repeats, and another one',
+    ['a', 'a', 'b'].map((name) => ({ type: 'bug reported', where: 'delivery', stack: `TypeError\nat ${name}` })),
+    ['a', 'b'].map(
+      (name) =>
+        `level=ERROR msg="Unexpected exception. Please report this bug" where=delivery stack="TypeError\\nat ${name}"`,
+    ),
+  ],
+  [
     'a broken assertion',
     [{ type: 'assertion failed', claim: 'it holds' }],
     ['level=ERROR msg="Assertion failed. Please report this bug" claim="it holds"'],

@@ -18,6 +18,7 @@ export interface LogListenerOptions {
 /** Starts to log events. Returns a function that stops the logging. */
 export function logEvents(options: LogListenerOptions): () => void {
   const topics = [
+    logBugs,
     logConfig,
     logNotifications,
     logDeliveries,
@@ -31,6 +32,21 @@ export function logEvents(options: LogListenerOptions): () => void {
   // are logged.
   if (options.logger.isEnabled('debug')) topics.push(logDetails)
   return options.bus.listen(...topics.map((topic) => topic(options)))
+}
+
+/** Each bug has its own throttle, so that one that occurs with every alert does not hide another. */
+function logBugs({ logger }: LogListenerOptions): Listeners {
+  const byOrigin = new Map<string, Logger>()
+  return {
+    'assertion failed': ({ claim }) => logger.error('Assertion failed. Please report this bug', { claim }),
+    'bug reported': ({ where, stack }) => {
+      // The class and two frames, because the first may be a built-in function such as JSON.parse.
+      const origin = [where, ...stack.split('\n', 3)].join()
+      const throttled = byOrigin.get(origin) ?? logger.throttled()
+      byOrigin.set(origin, throttled)
+      throttled.error('Unexpected exception. Please report this bug', { where, stack })
+    },
+  }
 }
 
 /** The maximum number of log lines for the error of a refused configuration. Further lines are only counted. */

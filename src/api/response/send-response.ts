@@ -4,6 +4,7 @@
 import { Readable } from 'node:stream'
 import type { FastifyReply } from 'fastify'
 import type { ApiResponse } from './api-response.ts'
+import { reportHandlerError } from './handler-error.ts'
 import type { TextResponse } from './text-response.ts'
 
 declare module 'fastify' {
@@ -48,7 +49,14 @@ export function writeApiResponse(reply: FastifyReply, { status, headers, body }:
   // Alertmanager's content type has no charset.
   if (headers?.['content-type'] === undefined) reply.header('content-type', 'application/json')
   if (typeof body === 'string') reply.send(Buffer.from(body))
-  else reply.send(Buffer.isBuffer(body) || body instanceof Readable ? body : Readable.from(body, { highWaterMark: 2 }))
+  else if (Buffer.isBuffer(body)) reply.send(body)
+  else writeStream(reply, body instanceof Readable ? body : Readable.from(body, { highWaterMark: 2 }))
+}
+
+/** Sends the body of a response that the caller has already claimed. */
+export function writeStream(reply: FastifyReply, body: Readable): void {
+  // Once the headers are sent, fastify only closes the connection, and does not call the error handler.
+  reply.send(body.on('error', (error) => reply.raw.headersSent && reportHandlerError(error, reply.request)))
 }
 
 export function sendTextResponse(reply: FastifyReply, { status, headers, body }: TextResponse): void {

@@ -7,7 +7,7 @@ import type { ApiDeps } from '../api-deps.ts'
 import { tocsinRoot } from '../api-route.ts'
 import { Query } from '../query.ts'
 import { errorResponse } from '../response/api-response.ts'
-import { claimResponse, isAborted, sendApiResponse } from '../response/send-response.ts'
+import { claimResponse, isAborted, sendApiResponse, writeStream } from '../response/send-response.ts'
 import { BodyReader } from '../v2/body-reader.ts'
 import * as w from '../wire.ts'
 import { bodyValidator, jsonBody, queryValidator, readBody } from './read-request.ts'
@@ -93,11 +93,11 @@ function sendStream(
   if (!claimResponse(reply)) return
   reply.header('content-type', contentType).header('vary', 'accept-encoding')
   if (!acceptsGzip(reply.request)) {
-    reply.send(stream)
+    writeStream(reply, stream)
     return
   }
   const compressed = createGzip({ level: 1 })
   stream.on('error', (error) => compressed.destroy(error))
   compressed.on('close', () => stream.destroy())
-  reply.header('content-encoding', 'gzip').send(stream.pipe(compressed))
+  writeStream(reply.header('content-encoding', 'gzip'), stream.pipe(compressed))
 }

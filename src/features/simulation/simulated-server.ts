@@ -18,6 +18,7 @@ import type { Silence } from '../../model/silence.ts'
 import { storeDefaults } from '../../model/store-defaults.ts'
 import { hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import { reportBug } from '../../platform/bug-reports.ts'
 import { type Clock, every } from '../../platform/event-loop/clock.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { createMatchTexts } from '../../platform/event-loop/match-texts.ts'
@@ -58,7 +59,7 @@ export const never: Instant = Date.UTC(9999, 0)
 
 /** A server with the defaults of all flags. It holds nothing but memory, so it need not be closed. */
 export class SimulatedServer {
-  readonly bus = new EventBus()
+  readonly bus = new EventBus((error) => reportBug(error, 'simulation'))
   readonly clock: ManualClock
   readonly coordinator: Coordinator
   readonly #retention = storeDefaults.retention

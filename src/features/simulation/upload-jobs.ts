@@ -1,6 +1,7 @@
 // The jobs of the child processes for uploaded configurations. SimulationWorkers starts them, and answers their calls.
 
 import { parseMatchers } from '../../model/matchers/matcher-parser.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { CallBack } from '../../platform/event-loop/workers/worker-protocol.ts'
 import { fromCloneableConfig } from '../../platform/network/cloneable-config.ts'
@@ -65,7 +66,7 @@ function serverSource(callBack: CallBack): HistorySource {
 function withSmallResult<P extends unknown[], R>(job: (...parameters: P) => Promise<R>): typeof job {
   return async (...parameters) => {
     const result = await job(...parameters).catch((error: Error) => {
-      throw new Error(error.message.slice(0, maxErrorLength))
+      throw new Error(reportIfBug(error, 'simulation').slice(0, maxErrorLength))
     })
     let size = 0
     JSON.stringify(result, (key, value: unknown) => {

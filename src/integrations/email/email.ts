@@ -6,6 +6,7 @@ import { hostname } from 'node:os'
 import { connectionRatePause } from '../../model/longest-waits.ts'
 import { markups } from '../../model/message/markup.ts'
 import type { Deferral } from '../../model/notification.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import { abortReason } from '../../platform/network/abort-reason.ts'
 import type { WriteText } from '../../platform/template/execute.ts'
 import {
@@ -191,7 +192,7 @@ function parseAddresses(option: string, text: string): readonly Address[] {
   try {
     return parseAddressList(text)
   } catch (error) {
-    throw new IntegrationError(`invalid address in ${option}: ${(error as Error).message}`)
+    throw new IntegrationError(`invalid address in ${option}: ${reportIfBug(error, 'delivery')}`)
   }
 }
 

@@ -2,7 +2,7 @@
 // for Events API v2. Follows Alertmanager's notify/pagerduty/pagerduty.go.
 
 import { goJson, type JsonValue } from '../../formats/go/json.ts'
-import { errorMessage } from '../../model/error-message.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import type { HttpRequest } from '../../platform/network/network.ts'
 import { IntegrationError, type RequestInput } from '../contract.ts'
 import { groupHash } from '../rendering/group-hash.ts'
@@ -137,7 +137,7 @@ function encode(event: JsonValue): string {
   try {
     return `${goJson(event)}\n`
   } catch (error) {
-    throw new IntegrationError(`details cannot be sent: ${errorMessage(error)}`, {
+    throw new IntegrationError(`details cannot be sent: ${reportIfBug(error, 'delivery')}`, {
       retry: false,
       reason: 'encodingError',
     })

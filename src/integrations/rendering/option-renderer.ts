@@ -1,6 +1,7 @@
 // Renders the templates in an integration's options for one notification.
 
 import type { Markup } from '../../model/message/markup.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import { IntegrationError, type RequestInput } from '../contract.ts'
 import { fitOutline } from './fit-outline.ts'
 import { type Payload, payloadOf } from './payload.ts'
@@ -63,6 +64,6 @@ export function namingOption<T>(option: string, render: () => T): T {
   try {
     return render()
   } catch (error) {
-    throw new IntegrationError(`the template of ${option} failed: ${(error as Error).message}`)
+    throw new IntegrationError(`the template of ${option} failed: ${reportIfBug(error, 'delivery')}`)
   }
 }

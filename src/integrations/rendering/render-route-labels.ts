@@ -1,9 +1,9 @@
 // Renders the labels of a route for one group of alerts. The label values may be templates. Follows renderRouteLabels
 // in Alertmanager's dispatch/dispatch.go.
 
-import { errorMessage } from '../../model/error-message.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import type { Budget } from '../../platform/template/budget.ts'
 import { templateData } from '../../platform/template/data.ts'
 import type { TemplateSet } from '../../platform/template/template-set.ts'
@@ -49,7 +49,7 @@ export function renderRouteLabels(
     try {
       labels.push([label, labelOf(label)])
     } catch (error) {
-      failed.push({ label, error: errorMessage(error) })
+      failed.push({ label, error: reportIfBug(error, 'delivery') })
     }
   }
   return { labels: LabelSet.fromEntries(labels), failed }

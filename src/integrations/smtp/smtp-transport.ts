@@ -4,6 +4,7 @@ import type { LookupFunction } from 'node:net'
 import type { ConnectionOptions } from 'node:tls'
 import { joinHostPort } from '../../formats/go/host-port.ts'
 import { errorMessage } from '../../model/error-message.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { explainConnectionFailure } from '../../platform/network/connection-failure.ts'
 import { SystemAuthorities, usesSystemAuthorities } from '../../platform/network/http-client/system-authorities.ts'
@@ -89,7 +90,7 @@ export class SmtpTransport implements MailTransport {
       })
       return await this.#submitWith({ mail, server, token: renewed }, signal)
     } catch (error) {
-      return { sent: false, retry: true, error: errorMessage(error) }
+      return { sent: false, retry: true, error: reportIfBug(error, 'delivery') }
     }
   }
 
@@ -98,7 +99,7 @@ export class SmtpTransport implements MailTransport {
     try {
       options = await this.#readOptions(server, token)
     } catch (error) {
-      return { sent: false, retry: false, error: `tls_config cannot be used: ${errorMessage(error)}` }
+      return { sent: false, retry: false, error: `tls_config cannot be used: ${reportIfBug(error, 'delivery')}` }
     }
     const address = joinHostPort(server)
     const limit = this.#limitFor(`${nameOf(server)} from ${mail.from}`)

@@ -2,6 +2,7 @@
 
 import { goJson } from '../../formats/go/json.ts'
 import { type Markup, markups } from '../../model/message/markup.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import { IntegrationError, type RequestInput } from '../contract.ts'
 import { encodeQuery } from '../http/request-url.ts'
 import { fitAlertsAndTexts } from '../rendering/fit-alerts.ts'
@@ -52,7 +53,7 @@ function renderBody(input: RequestInput<WebhookConfig>, payload: Payload): strin
   try {
     return `${goJson(renderTree(tree, (text) => input.render(text, payload)))}\n`
   } catch (error) {
-    throw new IntegrationError(`failed to render custom payload: ${(error as Error).message}`)
+    throw new IntegrationError(`failed to render custom payload: ${reportIfBug(error, 'delivery')}`)
   }
 }
 

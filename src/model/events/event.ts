@@ -93,6 +93,8 @@ export type TocsinEvent =
   | { readonly type: 'resolved alerts removed'; readonly alerts: readonly Alert[]; readonly group: GroupRef }
   /** See `EventBus.assert`. */
   | { readonly type: 'assertion failed'; readonly claim: string }
+  /** See `BugReport`. */
+  | { readonly type: 'bug reported'; readonly where: string; readonly stack: string }
   /** Emitted before `group flushed`, with those of its resolved alerts whose clients have not reported an end. */
   | { readonly type: 'alerts timed out'; readonly alerts: readonly Alert[] }
   | { readonly type: 'group flushed'; readonly notification: Notification }

@@ -2,7 +2,7 @@
 // the setting to change. The clients of HTTP and SMTP, and those of other protocols, pass the errors of Node.js,
 // OpenSSL and undici through this file.
 
-import { errorMessage } from '../../model/error-message.ts'
+import { reportIfBug } from '../bug-reports.ts'
 
 /** The settings that decide about a connection, named as their user knows them. */
 export interface ConnectionSettings {
@@ -157,7 +157,7 @@ const explanations: readonly Explanation[] = [
  * than that of a connection, such as one that is already explained.
  */
 export function explainConnectionFailure(error: unknown, settings: ConnectionSettings): string {
-  const message = errorMessage(error)
+  const message = reportIfBug(error, 'connection')
   if (error instanceof ExplainedError) return message
   const { code, originalCode = code, cert } = (error ?? {}) as NetworkError
   const explanation = explanations.find(({ pattern }) => pattern.test(`${originalCode} ${message}`))

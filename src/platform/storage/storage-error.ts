@@ -3,6 +3,7 @@
 import { accessSync, constants, existsSync, statfsSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { errorMessage } from '../../model/error-message.ts'
+import { reportIfBug } from '../bug-reports.ts'
 
 /**
  * `in use`: another process has locked the file. `newer`: a newer version of Tocsin has written the file. `full`: the
@@ -122,7 +123,7 @@ function systemCodeOf(thrown: unknown): string {
 }
 
 function messageWithCode(thrown: unknown): string {
-  const message = errorMessage(thrown)
+  const message = reportIfBug(thrown, 'storage')
   const code = systemCodeOf(thrown)
   return code === '' || message.includes(code) ? message : `${code}: ${message}`
 }

@@ -19,6 +19,7 @@ import {
   type Value,
   zeroOf,
 } from '../../formats/go/value/value.ts'
+import { reportIfBug } from '../bug-reports.ts'
 import { BudgetError } from './budget.ts'
 import { type CommandNode, describeNode, type NumberNode, type OperandNode } from './parse/nodes.ts'
 
@@ -160,7 +161,7 @@ export class Call {
       this.#caller.visit(this.#site.whole)
       if (error instanceof BudgetError) return this.#caller.fail(error.message)
       if (!(error instanceof Error)) throw error
-      return this.#caller.fail(`error calling ${this.#site.name}: ${error.message}`, error)
+      return this.#caller.fail(`error calling ${this.#site.name}: ${reportIfBug(error, 'template')}`, error)
     }
   }
 

@@ -3,6 +3,7 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import type { Readable } from 'node:stream'
+import { collectLoggedBugs } from '../reported-bugs.ts'
 
 /** How a process ended: with an exit code, or by a signal. */
 export interface Exit {
@@ -47,7 +48,10 @@ export function startProcess(command: readonly string[], options: ProcessOptions
     output += `${error.message}\n`
   })
   const exited = new Promise<Exit>((resolve) => {
-    child.once('close', (code, signal) => resolve({ code, signal }))
+    child.once('close', (code, signal) => {
+      collectLoggedBugs(output)
+      resolve({ code, signal })
+    })
   })
   const running = (): boolean => child.exitCode === null && child.signalCode === null && child.pid !== undefined
 

@@ -9,8 +9,11 @@ const jobs = {
   thread: () => threadId,
   double: (value: number) => value * 2,
   fail: (message: string) => {
-    throw new RangeError(message)
+    throw new Error(message)
   },
+  parse: (text: string): unknown => JSON.parse(text),
+  /** Never ends, because the exception is not caught. */
+  parseLater: (text: string) => new Promise(() => setImmediate(() => JSON.parse(text))),
   notCloneable: () => () => 0,
   ask: async (question: string, callBack: CallBack) => `the answer is ${await callBack(question)}`,
   exit: () => process.exit(3),

@@ -5,12 +5,12 @@
 // the notifications of other groups.
 
 import type { AttemptResult, Integration, OnComposing } from '../../../integrations/integration.ts'
-import { errorMessage } from '../../../model/error-message.ts'
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import { slowAfter, slowMailAfter } from '../../../model/longest-waits.ts'
 import type { Delivery, Notification } from '../../../model/notification.ts'
 import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
+import { reportBug } from '../../../platform/bug-reports.ts'
 import type { Clock, Timer } from '../../../platform/event-loop/clock.ts'
 import type { QueueSlot, ServiceQueue } from './service-queue.ts'
 
@@ -125,8 +125,7 @@ export class Sender {
       return await this.#integration.send(delivery, signal, onComposing)
     } catch (error) {
       // `send` must not reject, so an exception is a bug in the integration. Only this notification fails.
-      const message = errorMessage(error)
-      return { sent: false, retry: false, reason: 'other', error: message }
+      return { sent: false, retry: false, reason: 'other', error: reportBug(error, 'delivery') }
     }
   }
 

@@ -1,6 +1,7 @@
 // Runs in a worker thread or in a child process, and executes the jobs that a WorkerPool sends to it.
 
 import { parentPort } from 'node:worker_threads'
+import { onBugReport, reportIfBug } from '../../bug-reports.ts'
 import { cloneableError, type FromWorker, type Jobs, type ToWorker } from './worker-protocol.ts'
 
 interface PendingCall {
@@ -18,6 +19,9 @@ export function serveJobs(jobs: Jobs): void {
     if (parentPort === null) process.send?.(message)
     else parentPort.postMessage(message, moved)
   }
+  onBugReport((report) => send({ type: 'bug', report }))
+  // The pool receives the uncaught exception of a thread, but not that of a process.
+  if (parentPort === null) process.on('uncaughtExceptionMonitor', (error) => reportIfBug(error, 'child process'))
 
   async function run(id: number, name: string, input: unknown): Promise<void> {
     const callBack = (request: unknown): Promise<unknown> =>
@@ -33,7 +37,7 @@ export function serveJobs(jobs: Jobs): void {
       const output = await job(input, callBack, (buffer) => moved.push(buffer))
       send({ type: 'done', id, output }, moved)
     } catch (error) {
-      send({ type: 'failed', id, error: cloneableError(error) })
+      send({ type: 'failed', id, error: cloneableError(error, name) })
     }
   }
 

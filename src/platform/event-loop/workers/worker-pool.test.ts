@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { ManualClock } from '../../../../test/support/manual-clock.ts'
+import { takeReportedBugs } from '../../../../test/support/reported-bugs.ts'
 import type { TestJobs } from '../../../../test/support/workers/worker-jobs.ts'
 import { WorkerBusyError, WorkerEndedError, WorkerPool, type WorkerPoolOptions } from './worker-pool.ts'
 
@@ -21,6 +22,16 @@ describe('a job', () => {
     await expect(pool.run('fail', 'too long')).rejects.toThrow('too long')
     await expect(pool.run('notCloneable', undefined)).rejects.toThrow('could not be cloned')
     expect(await pool.run('double', 1)).toBe(2)
+  })
+
+  test.each([
+    ['parse', 'job parse'],
+    ['parseLater', 'thread'],
+  ] as const)('reports the bug in %s with the stack of its thread', async (job, where) => {
+    await using pool = openPool()
+    await expect(pool.run(job, 'hunter2')).rejects.toThrow(/a bug in Tocsin \(SyntaxError\): see its log$/)
+    const stack = expect.stringMatching(/^SyntaxError\nat JSON.parse.*\nat .*worker-jobs.ts/)
+    expect(takeReportedBugs()).toEqual([{ where, stack }])
   })
 
   test('rejects an input that cannot be cloned, and the thread goes on', async () => {

@@ -5,6 +5,7 @@
 
 import { type Transferable, Worker } from 'node:worker_threads'
 import { type Duration, minute } from '../../../model/time/instant.ts'
+import { forwardBugReport, reportIfBug } from '../../bug-reports.ts'
 import type { Clock, Timer } from '../clock.ts'
 import { FairQueue, type QueueKey } from '../fair-queue.ts'
 import { createGuard, type TerminationGuard, terminateWhenSafe } from './termination-guard.ts'
@@ -199,10 +200,10 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
     const thread: Thread = { worker, guard }
     this.#threads.add(thread)
     worker.on('message', (message: FromWorker) => this.#receive(thread, message))
-    worker.on(
-      'error',
-      (error: Error) => void this.#end(thread, new WorkerEndedError(`the worker thread ended: ${error.message}`)),
-    )
+    worker.on('error', (error: NodeJS.ErrnoException) => {
+      const message = `the worker thread ended: ${reportIfBug(error, 'thread')}`
+      void this.#end(thread, new WorkerEndedError(message))
+    })
     worker.on('exit', () => void this.#end(thread, new WorkerEndedError('the worker thread ended')))
     return thread
   }
@@ -226,6 +227,7 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
   }
 
   #receive(thread: Thread, message: FromWorker): void {
+    if (message.type === 'bug') return void forwardBugReport(message.report)
     const { task } = thread
     if (task === undefined) return
     switch (message.type) {
@@ -251,7 +253,7 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
       const value = await task.options.onCall(request)
       this.#send(thread, { type: 'reply', call, value })
     } catch (error) {
-      this.#send(thread, { type: 'refuse', call, error: cloneableError(error) })
+      this.#send(thread, { type: 'refuse', call, error: cloneableError(error, task.job) })
     }
   }
 

@@ -1,7 +1,7 @@
 // The messages between a WorkerPool and its threads. A running job can send requests to the thread that has started the
 // job. It does so for work that only that thread can do, such as sending data over a connection.
 
-import { errorMessage } from '../../../model/error-message.ts'
+import { type BugReport, reportIfBug } from '../../bug-reports.ts'
 
 /** A message from the pool to a thread. */
 export type ToWorker =
@@ -14,6 +14,7 @@ export type FromWorker =
   | { readonly type: 'done'; readonly id: number; readonly output: unknown }
   | { readonly type: 'failed'; readonly id: number; readonly error: unknown }
   | { readonly type: 'call'; readonly id: number; readonly call: number; readonly request: unknown }
+  | { readonly type: 'bug'; readonly report: BugReport }
 
 /**
  * Sends a request to the thread that has started the job, and resolves with the answer. Rejects when that thread
@@ -33,8 +34,9 @@ export type Jobs = Readonly<Record<string, (input: any, callBack: CallBack, move
 
 /**
  * A plain Error with the message of `error`, for another thread. An error of a custom class would lose its class and
- * properties on the way, and an error whose `cause` contains a function cannot be cloned at all.
+ * properties on the way, and an error whose `cause` contains a function cannot be cloned at all. So a bug is
+ * reported here, while its class and stack are known.
  */
-export function cloneableError(error: unknown): Error {
-  return new Error(errorMessage(error))
+export function cloneableError(error: unknown, job: string): Error {
+  return new Error(reportIfBug(error, `job ${job}`))
 }

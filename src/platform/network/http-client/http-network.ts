@@ -2,7 +2,7 @@
 // http_config.
 
 import type { LookupFunction } from 'node:net'
-import { errorMessage } from '../../../model/error-message.ts'
+import { reportIfBug } from '../../bug-reports.ts'
 import type { Clock } from '../../event-loop/clock.ts'
 import { initialValues } from '../../schema/fields/object.ts'
 import { type HttpClientConfig, httpClient } from '../../schema/http-client/http-client.ts'
@@ -84,7 +84,7 @@ export class HttpNetwork implements Network {
     } catch (error) {
       const operation = request.method[0] + request.method.slice(1).toLowerCase()
       const isAborted = options.signal.aborted && !(error instanceof ExplainedError)
-      const cause = isAborted ? abortMessage(options.signal) : errorMessage(error)
+      const cause = isAborted ? abortMessage(options.signal) : reportIfBug(error, 'HTTP client')
       return { error: `${operation} "${redacted}": ${redact(cause, [...secretsOfUrl(request.url), ...secrets])}` }
     }
   }

@@ -10,7 +10,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser } from 'playwright-core'
-import { afterAll, beforeAll, type ExpectStatic, test, vi } from 'vitest'
+import { afterAll, beforeAll, type ExpectStatic, test } from 'vitest'
 import { type ConditionName, conditions, type outsideConditions } from '../../src/model/conditions.ts'
 import { openPage } from '../support/page-fixture.ts'
 import { type AlertRouter, dataDirectory, serverCommand, startRouter } from '../support/processes/alert-router.ts'
@@ -253,8 +253,7 @@ contexts: [{ name: test, context: { cluster: test, user: test, namespace: monito
         matchers: [{ name: 'alertname', value: 'Backup', isRegex: false }],
         ...{ cron: '0 * * * *', timeZone: 'UTC', duration: '30m', createdBy: 'drill', comment: 'drill' },
       }
-      // The server refuses a rule that takes five seconds to compute, as any rule may on a busy machine.
-      await vi.waitUntil(async () => (await router.post('/api/tocsin/v1/schedules', schedule)).ok, long)
+      expect((await router.post('/api/tocsin/v1/schedules', schedule)).status).toBe(200)
       return router
     },
   },

@@ -1,6 +1,6 @@
 import { copyFileSync, existsSync, statSync } from 'node:fs'
 import Database from 'better-sqlite3'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { bulk } from '../../../test/support/bulk.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
@@ -135,11 +135,13 @@ test.each<[string, Partial<HistoryQuery>]>([
   expect(found).toEqual(Array.from({ length: 25 }, (_, i) => 25 - i))
 })
 
-test('a search whose regular expressions take too long is refused', () => {
+test('a search whose regular expressions take too long is refused, unless the machine is only slow', () => {
   // Each call of `now` advances this clock by a second.
   let now = 0
   using database = withStory({ clock: { now: () => (now += 1000) } })
   const matchers = [{ type: '=~', name: 'instance', value: '.*' }] as const
+  expect(database.search({ matchers, limit: 10 })).not.toHaveProperty('refusal')
+  using _ = vi.spyOn(process, 'cpuUsage').mockImplementation(() => ({ user: now * 1000, system: 0 }))
   expect(database.search({ matchers, limit: 10 })).toEqual({
     entries: [],
     refusal: expect.stringContaining('take too long to match'),

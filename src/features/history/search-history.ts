@@ -6,7 +6,7 @@ import type Database from 'better-sqlite3'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { Matcher, matchAll } from '../../model/matchers/matcher.ts'
 import type { Duration } from '../../model/time/instant.ts'
-import type { Clock } from '../../platform/event-loop/clock.ts'
+import { type Clock, processCpuTime } from '../../platform/event-loop/clock.ts'
 import { findLongerWords, labelQuery, wordQuery } from './full-text.ts'
 import {
   coverageKinds,
@@ -41,7 +41,7 @@ const entriesPerStep = 2000
  */
 const entriesPerTextStep = 50_000
 
-/** A search whose matchers take longer than this is refused. */
+/** A search whose matchers take longer than this, also in CPU time, is refused. */
 const maxMatchTime: Duration = 2000
 
 /**
@@ -123,11 +123,12 @@ function search(database: Database.Database, query: HistoryQuery, clock: Pick<Cl
  */
 function registerMatchers(database: Database.Database, matchers: readonly Matcher[], clock: Pick<Clock, 'now'>): void {
   const deadline = clock.now() + maxMatchTime
+  const cpuLimit = processCpuTime() + maxMatchTime
   const known = new Map<unknown, number>()
   database.function('matches', (alert: unknown, labels: unknown) => {
     const cached = known.get(alert)
     if (cached !== undefined) return cached
-    if (clock.now() > deadline) throw new SlowMatchersError()
+    if (clock.now() > deadline && processCpuTime() > cpuLimit) throw new SlowMatchersError()
     const matches = labels !== '' && matchAll(matchers, LabelSet.fromRecord(JSON.parse(String(labels))))
     known.set(alert, Number(matches))
     return Number(matches)

@@ -156,6 +156,12 @@ export function withTimeout(timeout: Duration, work: Promise<unknown>, clock: Cl
   })
 }
 
+/** Returns how long all threads of this process have computed so far. */
+export function processCpuTime(): Duration {
+  const { user, system } = process.cpuUsage()
+  return (user + system) / 1000
+}
+
 /**
  * Returns a function that returns the share of the time since its last call, from 0 to 1, in which the event loop was
  * not idle.

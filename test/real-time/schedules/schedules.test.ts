@@ -4,6 +4,7 @@
 // @module-tag alertmanager
 // @module-tag redis
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import type { WireSilence } from '../../../src/api/v2/schema.ts'
 import type { WireSchedule } from '../../../src/features/schedules/schema.ts'
@@ -129,4 +130,17 @@ test('the server answers while a hostile rule is computed, and refuses the rule'
   expect([reply.status, await reply.text()]).toEqual([400, expect.stringContaining('could not be computed')])
   expect(answered).toBeGreaterThan(20)
   expect((await router.post(schedulesPath, daily)).status).toBe(200)
+})
+
+test('an ordinary rule is accepted, although the server gets hardly any CPU time for eight seconds', async () => {
+  await using scratch = await scratchDirectory()
+  await using router = await startAlone(scratch)
+  const reply = router.post(schedulesPath, { ...backup, cron: '0 22 * * SAT', timeZone: 'Europe/Berlin' })
+  for (let round = 0; round < 8; round++) {
+    await sleep(30)
+    router.process.signal('SIGSTOP')
+    await sleep(1000)
+    router.process.signal('SIGCONT')
+  }
+  expect((await reply).status).toBe(200)
 })

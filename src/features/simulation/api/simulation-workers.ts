@@ -125,7 +125,7 @@ export class SimulationWorkers implements AsyncDisposable {
   }
 
   check(text: string, signal: AbortSignal): Promise<WireConfigCheck> {
-    return this.#checks.run('checkUpload', this.#upload(text), { signal, maxTime: maxCheckTime })
+    return this.#checks.run('checkUpload', this.#upload(text), { signal, maxCpuTime: maxCheckTime })
   }
 
   /**
@@ -145,7 +145,7 @@ export class SimulationWorkers implements AsyncDisposable {
       now: clock.now(),
       inForce,
     }
-    return this.#checks.run('previewUpload', input, { signal, onCall: this.answerCalls(), maxTime: maxCheckTime })
+    return this.#checks.run('previewUpload', input, { signal, onCall: this.answerCalls(), maxCpuTime: maxCheckTime })
   }
 
   /** Also rejects if the configuration is invalid. */

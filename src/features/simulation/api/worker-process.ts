@@ -3,6 +3,9 @@
 
 import type { ChildProcess } from 'node:child_process'
 import { EventEmitter } from 'node:events'
+import { readFileSync } from 'node:fs'
+import type { Duration } from '../../../model/time/instant.ts'
+import type { Clock } from '../../../platform/event-loop/clock.ts'
 import {
   type PoolWorker,
   WorkerPool,
@@ -23,17 +26,19 @@ export function processPool<J extends Jobs>(
   return new WorkerPool({
     ...options,
     file: simulationWorkerFile,
-    startWorker: (file) => new WorkerProcess(file, maxHeap),
+    startWorker: (file) => new WorkerProcess(file, maxHeap, options.clock),
   })
 }
 
 /** Of the environment, the process only gets the time zone. */
 class WorkerProcess extends EventEmitter implements PoolWorker {
   readonly #child: ChildProcess
+  readonly #clock: Clock
 
   /** @param maxHeap in MiB */
-  constructor(file: URL, maxHeap: number) {
+  constructor(file: URL, maxHeap: number, clock: Clock) {
     super()
+    this.#clock = clock
     // Most servers never start a process, so the module is not imported at their start.
     this.#child = process.getBuiltinModule('node:child_process').fork(file, {
       execArgv: [`--max-old-space-size=${Math.ceil(maxHeap)}`, '--max-semi-space-size=8'],
@@ -46,6 +51,18 @@ class WorkerProcess extends EventEmitter implements PoolWorker {
 
   postMessage(message: ToWorker): void {
     this.#child.send(message)
+  }
+
+  /** Only Linux tells the CPU time of another process. Elsewhere, all time that passes counts. */
+  cpuTime(): Duration {
+    try {
+      const stat = readFileSync(`/proc/${this.#child.pid}/stat`, 'latin1')
+      // The second field is the name, which may have blanks. The 14th and 15th count hundredths of a second.
+      const [user, system] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12)
+      return (Number(user) + Number(system)) * 10
+    } catch {
+      return this.#clock.now()
+    }
   }
 
   ref(): void {

@@ -1,8 +1,14 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { ManualClock } from '../../../../test/support/manual-clock.ts'
 import { takeReportedBugs } from '../../../../test/support/reported-bugs.ts'
 import type { TestJobs } from '../../../../test/support/workers/worker-jobs.ts'
-import { WorkerBusyError, WorkerEndedError, WorkerPool, type WorkerPoolOptions } from './worker-pool.ts'
+import {
+  JobTooExpensiveError,
+  WorkerBusyError,
+  WorkerEndedError,
+  WorkerPool,
+  type WorkerPoolOptions,
+} from './worker-pool.ts'
 
 const file = new URL('../../../../test/support/workers/worker-jobs.ts', import.meta.url)
 
@@ -96,6 +102,22 @@ describe('a thread', () => {
     await failure
     expect(await next).toBe(4)
   })
+})
+
+test.each([
+  { cores: 2, seconds: 5, isBlamed: true },
+  { cores: 0.05, seconds: 100, isBlamed: true },
+  { cores: 0, seconds: 600, isBlamed: false },
+])('with $cores cores, a job with 5 s of CPU time is ended after $seconds s', async ({ cores, seconds, isBlamed }) => {
+  await using pool = openPool()
+  const start = pool.clock.now()
+  const elapsed = () => pool.clock.now() - start
+  using _ = vi.spyOn(process, 'cpuUsage').mockImplementation(() => ({ user: elapsed() * 1000 * cores, system: 0 }))
+  const ended = pool
+    .run('loop', undefined, { maxCpuTime: 5000 })
+    .catch((error) => [elapsed(), error instanceof JobTooExpensiveError])
+  await pool.clock.advance(700_000)
+  expect(await ended).toEqual([seconds * 1000, isBlamed])
 })
 
 describe('aborting', () => {

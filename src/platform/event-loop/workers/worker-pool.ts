@@ -4,9 +4,9 @@
 // Unlike in piscina, its time limits and idle times come from the Clock, so that tests advance them.
 
 import { type Transferable, Worker } from 'node:worker_threads'
-import { type Duration, minute } from '../../../model/time/instant.ts'
+import { type Duration, minute, second } from '../../../model/time/instant.ts'
 import { forwardBugReport, reportIfBug } from '../../bug-reports.ts'
-import type { Clock, Timer } from '../clock.ts'
+import { type Clock, processCpuTime, type Timer } from '../clock.ts'
 import { FairQueue, type QueueKey } from '../fair-queue.ts'
 import { createGuard, type TerminationGuard, terminateWhenSafe } from './termination-guard.ts'
 import { type CallBack, cloneableError, type FromWorker, type Jobs, type ToWorker } from './worker-protocol.ts'
@@ -19,6 +19,9 @@ export class WorkerEndedError extends Error {
   override readonly name = 'WorkerEndedError'
 }
 
+/** The job has exceeded `maxCpuTime` or `maxHeap`. Unlike other ends of a thread, this is due to the input. */
+export class JobTooExpensiveError extends WorkerEndedError {}
+
 /** The job was not accepted, because `maxWaiting` jobs are already waiting. */
 export class WorkerBusyError extends Error {
   override readonly name = 'WorkerBusyError'
@@ -28,6 +31,8 @@ export class WorkerBusyError extends Error {
 export interface PoolWorker extends NodeJS.EventEmitter, Pick<Worker, 'ref' | 'unref'> {
   postMessage(message: ToWorker, transfer: readonly Transferable[]): void
   terminate(): unknown
+  /** How long a child process has computed so far. For a thread, the CPU time of this process counts. */
+  cpuTime?(): Duration
 }
 
 export interface WorkerPoolOptions {
@@ -60,6 +65,11 @@ export interface JobOptions {
    * Default: ten minutes.
    */
   readonly maxTime?: Duration
+  /**
+   * Limits the cost of the input. The job fails once it has run for this long, and has also had this much CPU time. So
+   * with a tenth of a core, a limit of 5 s ends it after 50 s.
+   */
+  readonly maxCpuTime?: Duration
   /**
    * Whether the job needs much memory. The pool runs only one such job at a time, though other jobs beside it, and then
    * ends its thread to free the memory. Default: false.
@@ -202,27 +212,46 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
     worker.on('message', (message: FromWorker) => this.#receive(thread, message))
     worker.on('error', (error: NodeJS.ErrnoException) => {
       const message = `the worker thread ended: ${reportIfBug(error, 'thread')}`
-      void this.#end(thread, new WorkerEndedError(message))
+      const isOutOfMemory = error.code === 'ERR_WORKER_OUT_OF_MEMORY'
+      void this.#end(thread, isOutOfMemory ? new JobTooExpensiveError(message) : new WorkerEndedError(message))
     })
     worker.on('exit', () => void this.#end(thread, new WorkerEndedError('the worker thread ended')))
     return thread
   }
 
   #start(thread: Thread, task: Task): void {
-    const { clock } = this.#options
-    const { maxTime = hangTime } = task.options
     thread.timer?.cancel()
     thread.task = task
     thread.worker.ref()
-    thread.timer = clock.at(clock.now() + maxTime, () => {
-      void this.#end(thread, new WorkerEndedError(`the job took longer than ${maxTime} ms`))
-    })
+    thread.timer = this.#limitTime(thread, task.options)
     try {
       this.#send(thread, { type: 'run', id: ++this.#lastId, job: task.job, input: task.input }, task.options.transfer)
     } catch (error) {
       // The input contains a value that cannot be cloned.
       this.#free(thread)
       task.reject(error)
+    }
+  }
+
+  /** Ends the thread when its job exceeds a time limit, unless the returned timer is cancelled. */
+  #limitTime(thread: Thread, { maxTime = hangTime, maxCpuTime }: JobOptions): Timer {
+    const { clock } = this.#options
+    const timeout = clock.at(clock.now() + maxTime, () => {
+      void this.#end(thread, new WorkerEndedError(`the job took longer than ${maxTime} ms`))
+    })
+    if (maxCpuTime === undefined) return timeout
+    const cpuTime = (): Duration => thread.worker.cpuTime?.() ?? processCpuTime()
+    const limit = cpuTime() + maxCpuTime
+    const check = (): void => {
+      if (cpuTime() < limit) nextCheck = clock.at(clock.now() + second, check)
+      else void this.#end(thread, new JobTooExpensiveError(`it needs more than ${maxCpuTime / second} s of CPU time`))
+    }
+    let nextCheck = clock.at(clock.now() + maxCpuTime, check)
+    return {
+      cancel() {
+        timeout.cancel()
+        nextCheck.cancel()
+      },
     }
   }
 

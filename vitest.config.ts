@@ -1,7 +1,8 @@
 // Each project is what its tests need: docs/CONTRIBUTING.md has the table. The projects follow each other here, and
-// .ci/run runs them side by side. `npm test` runs a sample: all that is not tagged as bulk.
+// .ci/run runs them side by side. scripts/test chooses what `npm test` runs.
 
 import { globSync, readFileSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
 import { defineConfig } from 'vitest/config'
 import { translationPlugins } from './scripts/translation-plugins.ts'
 import { ProgressReporter } from './test/support/progress-reporter.ts'
@@ -11,6 +12,9 @@ import { requirements } from './test/support/requirements.ts'
 process.env.NODE_ENV = 'test'
 // Tests of local times set a zone of their own.
 process.env.TZ = 'UTC'
+
+/** Each worker loads all sources, so more than eight would mostly cost memory. */
+const workers = Math.min(availableParallelism(), 8)
 
 const isSample = process.argv.includes('--tags-filter=!bulk')
 
@@ -35,27 +39,20 @@ const needRealTime = [
 
 /** Vitest would load these files only to skip all their tests. */
 const bulkFiles = isSample
-  ? globSync(allTests).filter((file) => readFileSync(file, 'utf8').includes('\n// @module-tag bulk\n'))
+  ? globSync(allTests).filter((file) => readFileSync(file, 'utf8').includes('// @module-tag bulk\n'))
   : []
 
-/** These tests wait for nothing, so they take as long as the machine needs. The limit only ends one that hangs. */
-const virtualTime = { testTimeout: 900_000, hookTimeout: 900_000, maxWorkers: 2, sequence: { groupOrder: 0 } }
-
 /**
- * Returns the options of a project in real time. The tests of the sample are short, and mostly wait for browsers,
- * servers and timers. So they all share more workers than there are cores.
+ * Returns the options of a project. Projects of the same order run together.
  * @param minutes after this time, a test counts as hanging
  */
-function realTime({ order, workers, minutes }: Readonly<Record<'order' | 'workers' | 'minutes', number>>) {
-  const timeout = (isSample ? 3 : minutes) * 60_000
-  return {
-    testTimeout: timeout,
-    hookTimeout: timeout,
-    expect: { poll: { timeout: 30_000 } },
-    maxWorkers: isSample ? 4 : workers,
-    sequence: { groupOrder: isSample ? 1 : order },
-  }
+function limits({ order, minutes }: Readonly<Record<'order' | 'minutes', number>>) {
+  const timeout = minutes * 60_000
+  return { testTimeout: timeout, hookTimeout: timeout, maxWorkers: workers, sequence: { groupOrder: order } }
 }
+
+/** These tests wait for nothing, so they take as long as the machine needs. */
+const virtualTime = limits({ order: 0, minutes: 15 })
 
 export default defineConfig({
   plugins: [translationPlugins()],
@@ -66,10 +63,11 @@ export default defineConfig({
     // Node.js runs the sources as they are, which is faster.
     experimental: { viteModuleRunner: false },
     setupFiles: ['test/support/fail-on-bugs.ts'],
-    reporters: ['minimal', new ProgressReporter(), ...(report === undefined ? [] : ['json'])],
+    expect: { poll: { timeout: 30_000 } },
+    reporters: [new ProgressReporter(), ...(report === undefined ? [] : ['json'])],
     ...(report !== undefined && { outputFile: { json: report } }),
     tags: [
-      { name: 'bulk', description: 'more of what other tests have a sample of, and what waits long in real time' },
+      { name: 'bulk', description: 'in virtual time, but slow or in need of a program, so `npm test` leaves it out' },
       ...requirements.map(({ tag, description, isMet }) => ({
         name: tag,
         description,
@@ -82,11 +80,12 @@ export default defineConfig({
       {
         name: 'virtual-time',
         include: [allTests],
-        exclude: [...needVite, ...needRealTime, 'test/{browser,system}/**'],
+        exclude: [...needVite, ...needRealTime, 'test/{smoke,browser,system}/**'],
         ...virtualTime,
       },
       { name: 'virtual-time-with-vite', include: needVite, ...withVite, ...virtualTime },
-      { name: 'real-time', include: needRealTime, ...realTime({ order: 1, workers: 2, minutes: 7 }) },
+      { name: 'smoke', include: ['test/smoke/*.test.ts'], ...limits({ order: 0, minutes: 3 }) },
+      { name: 'real-time', include: needRealTime, ...limits({ order: 1, minutes: 7 }) },
       // A browser on a busy machine may miss a key press or an animation frame. Other projects repeat no test, because
       // that would hide races.
       {
@@ -94,10 +93,10 @@ export default defineConfig({
         include: ['test/browser/**/*.test.ts'],
         retry: 1,
         ...withVite,
-        ...realTime({ order: 2, workers: 2, minutes: 3 }),
+        ...limits({ order: 2, minutes: 3 }),
       },
       // They use fixed ports and addresses, so they take turns. Some of them install and build the project.
-      { name: 'system', include: ['test/system/**/*.test.ts'], ...realTime({ order: 3, workers: 1, minutes: 15 }) },
+      { name: 'system', include: ['test/system/**/*.test.ts'], ...limits({ order: 3, minutes: 15 }), maxWorkers: 1 },
     ].map((test) => ({ extends: true, test })),
   },
 })

@@ -1,4 +1,5 @@
 // The summary of .ci/run cannot be green unless all tests have run, and says where the time has gone.
+// @module-tag bulk
 
 import { mkdirSync, realpathSync } from 'node:fs'
 import { dirname, join } from 'node:path'

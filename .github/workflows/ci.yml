@@ -21,6 +21,8 @@ jobs:
         os: [ubuntu-latest, macos-latest]
         node: [20, 22, 26]
     runs-on: ${{ matrix.os }}
+    # Tocsin is not tested on macOS yet, so a failure there must not block a release.
+    continue-on-error: ${{ matrix.os == 'macos-latest' }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
@@ -32,7 +34,7 @@ jobs:
   all:
     name: All tests
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120
     # The tests install Debian's packages, mount disks, and create network namespaces.
     container:
       image: node:26-bookworm

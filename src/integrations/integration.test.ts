@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { attempt, deliveredAlert, deliveryOf } from '../../test/support/delivery.ts'
 import { bareContext } from '../../test/support/integrations/bare-context.ts'
 import { ManualClock, settle } from '../../test/support/manual-clock.ts'
+import { takeReportedBugs } from '../../test/support/reported-bugs.ts'
 import type {
   HttpFailure,
   HttpRequest,
@@ -130,6 +131,7 @@ describe('an attempt', () => {
       reason: 'other',
       error: 'a bug',
     })
+    expect(takeReportedBugs()).toMatchObject([{ where: 'delivery' }])
   })
 })
 

@@ -4,10 +4,12 @@ import { takeReportedBugs } from '../../test/support/reported-bugs.ts'
 import { reportBug, reportIfBug } from './bug-reports.ts'
 
 async function thrownBy(code: () => unknown): Promise<Error> {
-  return Promise.try(code).then(
-    () => expect.unreachable(),
-    (error) => error,
-  )
+  return Promise.resolve()
+    .then(code)
+    .then(
+      () => expect.unreachable(),
+      (error) => error,
+    )
 }
 
 const recurse = (): number => recurse() + 1

@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 // Every page in both languages and themes, and for people who use a screen reader, a high zoom level, forced colours or
 // a printer. With SCREENSHOTS=FOLDER, the tests also save pictures of what they check.
-// @module-tag bulk
 // @module-tag browser
 
 import { join } from 'node:path'

@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 // The whole story of one alert in Chromium: what would happen to it, why its receiver is not notified, when the
 // receiver was notified, and what the history says after the alert has resolved.
-// @module-tag bulk
 // @module-tag browser
 
 import { afterAll, beforeAll, expect, test } from 'vitest'

@@ -4,7 +4,6 @@
 
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { bulk } from '../support/bulk.ts'
 import {
   chooseInView,
   groupTitles,
@@ -99,7 +98,7 @@ describe('the list', () => {
     expect(opened.complaints).toEqual([])
   })
 
-  test('filters by state, and links to what suppresses an alert', bulk, async () => {
+  test('filters by state, and links to what suppresses an alert', async () => {
     await using opened = await fixture.open('/alerts')
     const { page } = opened
     for (const [state, count] of [
@@ -124,7 +123,7 @@ describe('the list', () => {
     expect(opened.complaints).toEqual([])
   })
 
-  test('shows the details of an alert in place, with labels that filter', bulk, async () => {
+  test('shows the details of an alert in place, with labels that filter', async () => {
     await using opened = await fixture.open('/alerts')
     const { page } = opened
     await linesOf(page).first().click()
@@ -197,7 +196,7 @@ describe('the filter bar', () => {
     await expect.poll(() => hash(page)).toBe('#/silences/new?filter={team="db",instance!~".*7"}&listed=all')
   })
 
-  test('marks a syntax error, and applies the other matchers', bulk, async () => {
+  test('marks a syntax error, and applies the other matchers', async () => {
     await using opened = await fixture.open('/alerts?filter={severity="critical"}')
     const { page } = opened
     await filterOf(page).fill('instance=~"("')
@@ -209,7 +208,7 @@ describe('the filter bar', () => {
     await expect.poll(() => linesOf(page).count()).toBe(3)
   })
 
-  test('offers to remove matchers when nothing matches', bulk, async () => {
+  test('offers to remove matchers when nothing matches', async () => {
     await using opened = await fixture.open('/alerts?filter={severity="critical",cluster="mars"}')
     const { page } = opened
     await page.getByText('3 alerts').waitFor()
@@ -237,7 +236,7 @@ test.each([
   await expect.poll(titles).toEqual(expected)
 })
 
-test('receiver, grouping and order are stored in the URL', bulk, async () => {
+test('receiver, grouping and order are stored in the URL', async () => {
   await using opened = await fixture.open('/alerts')
   const { page } = opened
   await chooseInView(page, 'Receiver', 'db')
@@ -249,7 +248,7 @@ test('receiver, grouping and order are stored in the URL', bulk, async () => {
   await expect.poll(() => groupTitles(page)).toHaveLength(3)
 })
 
-test('keyboard shortcuts, help and command palette', bulk, async () => {
+test('keyboard shortcuts, help and command palette', async () => {
   await using opened = await fixture.open('/alerts')
   const { page } = opened
   await linesOf(page).first().waitFor()
@@ -285,7 +284,7 @@ test('keyboard shortcuts, help and command palette', bulk, async () => {
   await page.waitForURL(/#\/routes$/)
 })
 
-test('time zone and theme are persisted', bulk, async () => {
+test('time zone and theme are persisted', async () => {
   await using opened = await fixture.open('/alerts', { timezoneId: 'Asia/Tokyo' })
   const { page } = opened
   await linesOf(page).first().click()
@@ -303,7 +302,7 @@ test.each([
   ['light', { colorScheme: 'light' }],
   ['dark', { colorScheme: 'dark' }],
   ['phone', { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true }],
-] as const)('axe reports nothing serious: %s', bulk, async (_, options) => {
+] as const)('axe reports nothing serious: %s', async (_, options) => {
   await using opened = await fixture.open(
     '/alerts?silenced=true&inhibited=true&muted=true&filter={cluster=~".+"}',
     options,
@@ -361,7 +360,7 @@ test('hostile labels stay text: no script runs, and only harmless URLs become li
   expect(opened.complaints).toEqual([])
 })
 
-test('without alerts: how to send one, and later when the last one resolved', bulk, async () => {
+test('without alerts: how to send one, and later when the last one resolved', async () => {
   await using quiet = await pageFixture({ configuration })
   await using opened = await quiet.open('/alerts')
   const { page } = opened
@@ -373,7 +372,7 @@ test('without alerts: how to send one, and later when the last one resolved', bu
   await page.getByText(/The last one resolved .* ago/).waitFor()
 })
 
-test('while the server is down the page keeps its data, and afterwards it marks restored alerts', bulk, async () => {
+test('while the server is down the page keeps its data, and afterwards it marks restored alerts', async () => {
   await using scratch = await scratchDirectory()
   const configFile = await scratch.write('alertmanager.yml', configuration)
   const port = await freePort()
@@ -409,7 +408,7 @@ test('while the server is down the page keeps its data, and afterwards it marks 
   expect(await linesOf(page).count()).toBe(1)
 })
 
-test('while alerts are being refused, neither the page nor the wall says that all is quiet', bulk, async () => {
+test('while alerts are being refused, neither the page nor the wall says that all is quiet', async () => {
   await using rejecting = await pageFixture({ configuration })
   using _ = setInterval(() => void rejecting.router.post('/api/v1/alerts', []).catch(() => undefined), 1000)
   await using list = await rejecting.open('/alerts')
@@ -419,7 +418,7 @@ test('while alerts are being refused, neither the page nor the wall says that al
   for (const { page } of [list, wall]) expect(await page.getByText('All quiet').count()).toBe(0)
 })
 
-test('below a prefix', bulk, async () => {
+test('below a prefix', async () => {
   await using prefixed = await pageFixture({ configuration, prefix: '/am/x' })
   await using opened = await openPage(prefixed.browser, `${prefixed.router.url}/am/x/#/alerts`)
   await opened.page.getByRole('heading', { name: 'All quiet' }).waitFor()

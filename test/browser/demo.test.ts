@@ -1,6 +1,5 @@
 // `npm run demo` as a new user meets it: the three things that it suggests, with and without Prometheus, and what it
 // leaves behind.
-// @module-tag bulk
 // @module-tag browser
 
 import { readdir, readFile, symlink } from 'node:fs/promises'

@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 // An escalation among real processes: three members, a mail server, and the link of a mail in Chromium at the size of a
 // phone.
-// @module-tag bulk
 // @module-tag browser
 
 import { setTimeout as sleep } from 'node:timers/promises'

@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // Fallbacks, digests and heartbeats on the pages Status, Alerts and History.
-// @module-tag bulk
 // @module-tag browser
 
 import { expect, test } from 'vitest'

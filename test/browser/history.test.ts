@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // The History page in Chromium: what has happened, found by labels, words, receiver and time.
-// @module-tag bulk
 // @module-tag browser
 
 import type { Locator, Page } from 'playwright-core'

@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 // Hostile texts in a views file and in the alerts that its views show. All of them stay text, also within translated
 // messages.
-// @module-tag bulk
 // @module-tag browser
 
 import { expect, test } from 'vitest'

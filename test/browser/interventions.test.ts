@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // Acknowledging alerts, dead letters and the test of a receiver, in Chromium.
-// @module-tag bulk
 // @module-tag browser
 
 import { afterAll, beforeAll, expect, test } from 'vitest'

@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // The page, the API and the commands behind a load balancer that sends each request to the other of two replicas.
-// @module-tag bulk
 // @module-tag browser
 
 import type { Browser, Page } from 'playwright-core'

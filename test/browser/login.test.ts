@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // Logins, roles and logouts in Chromium, against the built server below a route prefix and a real OpenID provider.
-// @module-tag bulk
 // @module-tag browser
 
 import type { Browser, Page } from 'playwright-core'

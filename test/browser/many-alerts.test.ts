@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // The Alerts page with more alerts than the server sends at once.
-// @module-tag bulk
 // @module-tag browser
 
 import { afterAll, beforeAll, expect, test } from 'vitest'

@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 // The Silences page with 10,000 silences: it renders only the visible ones, and finds one among all. `npm run bench --
 // page` measures how fast.
-// @module-tag bulk
 // @module-tag browser
 
 import { expect, test } from 'vitest'

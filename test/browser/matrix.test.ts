@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // The Matrix page in Chromium, against the built server, with 500 rows and 50 columns.
-// @module-tag bulk
 // @module-tag browser
 
 import type { Page } from 'playwright-core'

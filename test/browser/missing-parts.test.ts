@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 // The page in Chromium when the code that it loads on demand does not arrive, as during a restart or a rolling upgrade
 // of the server.
-// @module-tag bulk
 // @module-tag browser
 
 import type { Page } from 'playwright-core'

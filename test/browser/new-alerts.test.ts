@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 // When the Alerts page shows new alerts, in Chromium against the built server. The tests advance the clock of the
 // browser.
-// @module-tag bulk
 // @module-tag browser
 
 import type { Locator, Page, Route } from 'playwright-core'

@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 // Desktop notifications of the web page, in Chromium against the built server. The browser's notifications are replaced
 // by a list.
-// @module-tag bulk
 // @module-tag browser
 
 import { expect, test } from 'vitest'

@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // The example's rotas on a real server: the tab On call on a phone, the commands, and the calendar.
-// @module-tag bulk
 // @module-tag browser
 
 import { readFileSync } from 'node:fs'

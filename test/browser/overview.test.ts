@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 // The overview of the Alerts page, and the ways that lead from it to other places and programs, in Chromium against the
 // built server.
-// @module-tag bulk
 // @module-tag browser
 
 import type { Page } from 'playwright-core'

@@ -1,6 +1,5 @@
 // A configuration in parts with a real process: one part is broken, the server is killed, and the pages say what is in
 // force.
-// @module-tag bulk
 // @module-tag browser
 
 import { mkdir } from 'node:fs/promises'

@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 // Planning, finding and editing a silence for work on hosts that have no alert now, in Chromium against the built
 // server.
-// @module-tag bulk
 // @module-tag browser
 
 import type { Page } from 'playwright-core'

@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 // The page with the alerts of two Kubernetes clusters: every row differs from its neighbours, and every action covers
 // what it names.
-// @module-tag bulk
 // @module-tag browser
 
 import type { Locator, Page } from 'playwright-core'

@@ -1,5 +1,4 @@
 // The report tab in Chromium: from a finding to the changed configuration, and from a figure to its entries.
-// @module-tag bulk
 // @module-tag browser
 
 import { expect, test } from 'vitest'

@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // The Routes page: the same results as `amtool config routes test`, and the page itself in Chromium.
-// @module-tag bulk
 // @module-tag browser
 
 import { readFileSync } from 'node:fs'

@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // The calendar, the form of a schedule, and the options of a silence, in Chromium against the built server.
-// @module-tag bulk
 // @module-tag browser
 
 import { afterAll, beforeAll, expect, test } from 'vitest'

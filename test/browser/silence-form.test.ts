@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 // The silence form in Chromium, against the built server: creating, editing and recreating silences, and failures on
 // the way.
-// @module-tag bulk
 // @module-tag browser
 
 import type { Page } from 'playwright-core'

@@ -1,6 +1,5 @@
 // A silence with several sets of matchers and with matchers for receivers, which only Alertmanager's own format can
 // express.
-// @module-tag bulk
 // @module-tag browser
 
 import { mkdir, writeFile } from 'node:fs/promises'

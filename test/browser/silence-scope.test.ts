@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // A silence that is made on the page covers what the person meant, and the list shows what it covers.
-// @module-tag bulk
 // @module-tag browser
 
 import type { Page } from 'playwright-core'

@@ -4,7 +4,6 @@
 
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { bulk } from '../support/bulk.ts'
 import { chooseInView, type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
 
 const configuration = `
@@ -98,7 +97,7 @@ describe('the list', () => {
     expect(opened.complaints).toEqual([])
   })
 
-  test('search, creator and order are stored in the URL', bulk, async () => {
+  test('search, creator and order are stored in the URL', async () => {
     await using opened = await fixture.open('/silences')
     const { page } = opened
     await lines(page).first().waitFor()
@@ -122,7 +121,7 @@ describe('the list', () => {
     expect(hash(page)).toBe('#/silences?order=newest')
   })
 
-  test('a line shows its details in place, and each silence has its own URL', bulk, async () => {
+  test('a line shows its details in place, and each silence has its own URL', async () => {
     await using opened = await fixture.open('/silences')
     const { page } = opened
     await lines(page).first().click()
@@ -141,7 +140,7 @@ describe('the list', () => {
     expect(opened.complaints).toEqual([])
   })
 
-  test('silences of others appear, and disappear when they expire', bulk, async () => {
+  test('silences of others appear, and disappear when they expire', async () => {
     await using opened = await fixture.open('/silences')
     const { page } = opened
     await lines(page).first().waitFor()
@@ -151,7 +150,7 @@ describe('the list', () => {
     await lineOf(page, 'Elsewhere').waitFor({ state: 'detached' })
   })
 
-  test('a silence leaves the active ones when it ends', bulk, async () => {
+  test('a silence leaves the active ones when it ends', async () => {
     await using opened = await fixture.open('/silences')
     await silence({ matchers: { alertname: 'Short' }, hours: 4 / 3600 })
     await lineOf(opened.page, 'Short').waitFor()
@@ -177,7 +176,7 @@ describe('the actions', () => {
     await expire(id)
   })
 
-  test('extend until 9:00, but never shorten', bulk, async () => {
+  test('extend until 9:00, but never shorten', async () => {
     const id = await silence({ matchers: { alertname: 'Night' }, hours: 0.1 })
     // A zone in which it is 3 a.m.
     const threeOClock = Math.floor(Date.now() / hour) * hour
@@ -211,7 +210,7 @@ describe('the actions', () => {
     await expire(again)
   })
 
-  test('Undo stays while it has the pointer or the focus', bulk, async () => {
+  test('Undo stays while it has the pointer or the focus', async () => {
     const id = await silence({ matchers: { alertname: 'Slow' } })
     await using opened = await fixture.open('/silences?search=Slow')
     const { page } = opened
@@ -233,7 +232,7 @@ describe('the actions', () => {
     expect((await read(id)).status.state).toBe('expired')
   })
 
-  test('several silences at once', bulk, async () => {
+  test('several silences at once', async () => {
     const ids = await Promise.all([1, 2, 3].map((index) => silence({ matchers: { alertname: `Bulk${index}` } })))
     await using opened = await fixture.open('/silences?search=Bulk')
     const { page } = opened
@@ -254,7 +253,7 @@ describe('the actions', () => {
     for (const line of await lines(page).all()) await expire((await line.getAttribute('data-silence')) ?? '')
   })
 
-  test('keyboard shortcuts', bulk, async () => {
+  test('keyboard shortcuts', async () => {
     const ids = await Promise.all(
       ['KeyA', 'KeyB'].map((alertname, index) => silence({ matchers: { alertname }, hours: index + 1 })),
     )
@@ -278,7 +277,7 @@ describe('the actions', () => {
     for (const id of ids) await expire(id)
   })
 
-  test('never revives a silence that someone else has expired', bulk, async () => {
+  test('never revives a silence that someone else has expired', async () => {
     const id = await silence({ matchers: { alertname: 'Race' } })
     await using opened = await fixture.open('/silences?search=Race')
     const { page } = opened
@@ -292,7 +291,7 @@ describe('the actions', () => {
     expect((await read(id)).status.state).toBe('expired')
   })
 
-  test('explains a failure while the server is unreachable', bulk, async () => {
+  test('explains a failure while the server is unreachable', async () => {
     const id = await silence({ matchers: { alertname: 'Away' } })
     await using opened = await fixture.open('/silences?search=Away')
     const { page } = opened
@@ -313,7 +312,7 @@ describe('the actions', () => {
   })
 })
 
-describe('accessibility', bulk, () => {
+describe('accessibility', () => {
   test.each([
     ['light', { width: 1280, height: 800 }],
     ['dark', { width: 1280, height: 800 }],
@@ -344,7 +343,7 @@ describe('accessibility', bulk, () => {
   })
 })
 
-test('hostile text stays text in every field', bulk, async () => {
+test('hostile text stays text in every field', async () => {
   const hostile = [
     '<img src=x onerror=alert(1)>',
     '"><script>alert(2)</script>',

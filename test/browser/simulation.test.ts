@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // The Simulation page in Chromium: the editor, and the difference to the history of a real server.
-// @module-tag bulk
 // @module-tag browser
 
 import type { Page } from 'playwright-core'

@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // The Status page in Chromium: failing receivers, a rejected configuration, and the state of the server.
-// @module-tag bulk
 // @module-tag browser
 
 import { mkdir, writeFile } from 'node:fs/promises'

@@ -1,5 +1,4 @@
 // The page behind a proxy that removes a prefix from each path, as Traefik's stripPrefix does.
-// @module-tag bulk
 // @module-tag browser
 
 import { expect, test } from 'vitest'

@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // After a storm, the Alerts page begins with what needs a person, and typing finds the rest.
-// @module-tag bulk
 // @module-tag browser
 
 import type { Page } from 'playwright-core'

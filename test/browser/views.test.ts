@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // Views with names on the Alerts page, in Chromium against the built server.
-// @module-tag bulk
 // @module-tag browser
 
 import { readFileSync } from 'node:fs'

@@ -2,7 +2,6 @@
 // lasts half a minute:
 //
 //   WALL_MINUTES=60 npx vitest run test/browser/wall-storm.test.ts --reporter=verbose
-// @module-tag bulk
 // @module-tag browser
 
 import { setTimeout as sleep } from 'node:timers/promises'

@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 // The wall display in Chromium, against the built server. The tests advance the clock of the browser.
-// @module-tag bulk
 // @module-tag browser
 
 import { afterAll, beforeAll, expect, test } from 'vitest'

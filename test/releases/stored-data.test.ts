@@ -1,5 +1,6 @@
 // What a release has stored opens whole: today's server starts on each recorded data directory, in virtual time from
 // the moment at which the release ended.
+// @module-tag bulk
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,7 +13,6 @@ import { numberOf } from '../../src/features/history/entry-ids.ts'
 import { EventBus } from '../../src/model/events/event-bus.ts'
 import { hour, minute, second } from '../../src/model/time/instant.ts'
 import { openSqliteStorage } from '../../src/platform/storage/sqlite/sqlite-storage.ts'
-import { bulk, bulkIf } from '../support/bulk.ts'
 import { ManualClock } from '../support/manual-clock.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { smtpPeer } from '../support/servers/smtp-peer.ts'
@@ -55,7 +55,7 @@ async function start(folder: string, clock: ManualClock) {
 const fingerprintOf = ({ fingerprint }: { fingerprint?: string }) => fingerprint
 
 for (const release of recordedReleases())
-  describe(`the data directory of ${release}`, bulkIf(release !== recordedReleases().at(-1)), () => {
+  describe(`the data directory of ${release}`, () => {
     describe.each(signals)('after %s', (signal) => {
       const recording: StateRecording = JSON.parse(readFileSync(join(recordings, release, `${signal}.json`), 'utf8'))
       const hasAdditions = recording.history !== undefined
@@ -108,7 +108,7 @@ for (const release of recordedReleases())
         }
       })
 
-      test('sends what was due once, and nothing that was sent before', bulk, async () => {
+      test('sends what was due once, and nothing that was sent before', async () => {
         await using folder = await unpack()
         await using server = await start(folder.path, folder.clock)
         await folder.clock.advance(19 * minute)

@@ -1,6 +1,5 @@
 // A program that was written against a release keeps working: today's public surface has every line of every recorded
 // one. If this fails, restore the name beside the new one (deprecated-names.ts). Do not edit a recording.
-// @module-tag bulk
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

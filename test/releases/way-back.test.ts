@@ -1,5 +1,4 @@
 // Each release and today's server take turns in one data directory, and the last one forms a cluster with it.
-// @module-tag bulk
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'

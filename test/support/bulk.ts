@@ -1,4 +1,4 @@
-// `npm test` runs a sample of each kind of test, and leaves the bulk to `npm run test:all`.
+// `npm test` runs a sample of the tests in virtual time, and leaves the bulk to `npm run test:all`.
 
 /** The options of a test or a suite that only `npm run test:all` runs. */
 export const bulk = { tags: ['bulk'] }

@@ -1,46 +1,52 @@
-// A reporter for Vitest that shows progress, and says at the end which tests did not run, and why. Vitest's own
-// reporter prints the failures.
+// Vitest's minimal reporter, which prints only failures, with progress and with the reasons for skipped tests.
 
-import type { Reporter, TestModule, TestSpecification, Vitest } from 'vitest/node'
+import type { RunnerTask, RunnerTestFile } from 'vitest'
+import { MinimalReporter, type TestModule, type TestSpecification } from 'vitest/node'
 
 /** In milliseconds. */
 const progressInterval = 10_000
 
-export class ProgressReporter implements Reporter {
-  #vitest!: Vitest
-  #files = { done: 0, failed: 0, all: 0 }
+export class ProgressReporter extends MinimalReporter {
+  #modules: TestModule[] = []
   #timer: NodeJS.Timeout | undefined
 
-  onInit(vitest: Vitest): void {
-    this.#vitest = vitest
-  }
-
-  onTestRunStart(specifications: readonly TestSpecification[]): void {
-    this.#files = { done: 0, failed: 0, all: specifications.length }
+  override onTestRunStart(specifications: readonly TestSpecification[]): void {
+    super.onTestRunStart(specifications)
+    this.#modules = []
+    clearInterval(this.#timer)
     this.#timer = setInterval(() => {
-      const { done, failed, all } = this.#files
-      this.#vitest.logger.log(`${done} of ${all} files${failed > 0 ? `, ${failed} with failures` : ''}`)
+      const failed = this.#modules.filter((module) => !module.ok()).length
+      this.log(
+        `${this.#modules.length} of ${specifications.length} files${failed > 0 ? `, ${failed} with failures` : ''}`,
+      )
     }, progressInterval).unref()
   }
 
-  onTestModuleEnd(module: TestModule): void {
-    this.#files.done++
-    if (!module.ok()) this.#files.failed++
+  override onTestModuleEnd(module: TestModule): void {
+    super.onTestModuleEnd(module)
+    this.#modules.push(module)
   }
 
-  onTestRunEnd(modules: readonly TestModule[]): void {
+  /** Vitest would count the tests that `npm test` leaves out as skipped. */
+  override reportTestSummary(files: RunnerTestFile[], errors: unknown[], leakCount: number): void {
     clearInterval(this.#timer)
-    const { logger, config } = this.#vitest
-    const skipped = modules
+    const isSample = this.ctx.config.tagsFilter?.includes('!bulk') === true
+    super.reportTestSummary(isSample ? withoutBulk(files) : files, errors, leakCount)
+    const skipped = this.#modules
       .flatMap((module) => [...module.children.allTests('skipped')])
-      .filter(({ tags }) => !tags.includes('bulk'))
-    if (config.tagsFilter?.includes('!bulk'))
-      logger.log('This was a sample. `npm run test:all` also runs the tests that are tagged as bulk.')
-    for (const { name, description, skip } of config.tags) {
+      .filter(({ tags }) => !isSample || !tags.includes('bulk'))
+    for (const { name, description, skip } of this.ctx.config.tags) {
       const tests = skip ? skipped.filter(({ tags }) => tags.includes(name)) : []
       if (tests.length === 0) continue
-      const files = new Set(tests.map(({ module }) => module.relativeModuleId))
-      logger.log(`Skipped ${tests.length} of the tests for lack of ${description}\n    ${[...files].sort().join(', ')}`)
+      const paths = new Set(tests.map(({ module }) => module.relativeModuleId))
+      this.log(`Skipped ${tests.length} of the tests for lack of ${description}\n    ${[...paths].sort().join(', ')}`)
     }
+    if (isSample) this.log('These were the quick tests. `npm run test:all` runs all of them: see the README.')
   }
+}
+
+function withoutBulk<Task extends RunnerTask>(tasks: readonly Task[]): Task[] {
+  return tasks
+    .filter(({ tags }) => !tags?.includes('bulk'))
+    .map((task) => ('tasks' in task ? { ...task, tasks: withoutBulk(task.tasks) } : task))
 }

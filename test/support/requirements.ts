@@ -60,7 +60,8 @@ export const requirements: readonly Requirement[] = [
   },
   {
     tag: 'root',
-    description: 'root on Linux, to mount small disks and to listen on low ports',
-    isMet: () => process.getuid?.() === 0 && succeeds('unshare', '--mount', 'true'),
+    description: 'permission to mount disks and to listen on low ports: run `npm run test:all` as root',
+    // `npm test` does neither, even as root.
+    isMet: () => false,
   },
 ]

@@ -1,6 +1,5 @@
 // A real server whose wall clock is wrong for a while, and which stands still for a while.
 // test/virtual-time/restarts/clocks.test.ts has the same in virtual time, with hours in between.
-// @module-tag bulk
 
 import { globSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

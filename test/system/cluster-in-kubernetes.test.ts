@@ -1,6 +1,5 @@
 // Three Tocsins with the flags that the usual installations of Alertmanager in Kubernetes have. Each runs in a network
 // namespace of its own, as in a pod.
-// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { addressOf, commandOn, createNamespaces, hasNamespaces, machines } from '../support/cluster/namespaces.ts'

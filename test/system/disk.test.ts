@@ -6,7 +6,6 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { bulk } from '../support/bulk.ts'
 import { type AlertRouter, dataDirectory, startRouter } from '../support/processes/alert-router.ts'
 import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'
 import { openWebhookSink, type WebhookSink } from '../support/servers/webhook-sink.ts'
@@ -80,46 +79,42 @@ async function expectRefusal(reply: Response, message: RegExp): Promise<void> {
   expect(text).toContain(data())
 }
 
-test(
-  'a full disk: notifications are sent, unwritable changes are refused, and everything is written when there is space',
-  bulk,
-  async () => {
-    const first = await start()
-    expect((await fire(first, 'Before')).status).toBe(200)
-    const before = (await (await silence(first, 'before')).json()) as { silenceID: string }
-    await sink.waitFor(({ payload }) => payload.groupLabels.alertname === 'Before')
+test('a full disk: notifications are sent, unwritable changes are refused, and everything is written when there is space', async () => {
+  const first = await start()
+  expect((await fire(first, 'Before')).status).toBe(200)
+  const before = (await (await silence(first, 'before')).json()) as { silenceID: string }
+  await sink.waitFor(({ payload }) => payload.groupLabels.alertname === 'Before')
 
-    disk.fill()
-    const full = /no space left on the disk.*free some space in .*as soon as there is some/
-    await expectRefusal(await silence(first, 'refused'), full)
-    await expectRefusal(await fire(first, 'Meanwhile'), full)
-    const deletion = await fetch(`${first.url}/api/v2/silence/${before.silenceID}`, { method: 'DELETE' })
-    await expectRefusal(deletion, full)
-    await sink.waitFor(({ payload }) => payload.groupLabels.alertname === 'Meanwhile')
-    expect(await comments(first)).toEqual(['before'])
-    expect(await failures(first)).toBeGreaterThanOrEqual(3)
-    expect(await problem(first)).toMatch(full)
-    expect(first.process.output()).toMatch(/level=ERROR msg="Storage failed".*no space left/)
+  disk.fill()
+  const full = /no space left on the disk.*free some space in .*as soon as there is some/
+  await expectRefusal(await silence(first, 'refused'), full)
+  await expectRefusal(await fire(first, 'Meanwhile'), full)
+  const deletion = await fetch(`${first.url}/api/v2/silence/${before.silenceID}`, { method: 'DELETE' })
+  await expectRefusal(deletion, full)
+  await sink.waitFor(({ payload }) => payload.groupLabels.alertname === 'Meanwhile')
+  expect(await comments(first)).toEqual(['before'])
+  expect(await failures(first)).toBeGreaterThanOrEqual(3)
+  expect(await problem(first)).toMatch(full)
+  expect(first.process.output()).toMatch(/level=ERROR msg="Storage failed".*no space left/)
 
-    disk.free()
-    expect((await silence(first, 'after')).status).toBe(200)
-    expect((await fire(first, 'After')).status).toBe(200)
-    await sink.waitFor(({ payload }) => payload.groupLabels.alertname === 'After')
-    // Alerts that could not be written are retried every ten seconds.
-    await sleep(11_000)
-    await expect.poll(() => problem(first)).toBeUndefined()
-    await expect.poll(() => first.process.output()).toMatch(/level=INFO msg="Storage recovered"/)
-    first.process.signal('SIGKILL')
-    await first.process.exited
+  disk.free()
+  expect((await silence(first, 'after')).status).toBe(200)
+  expect((await fire(first, 'After')).status).toBe(200)
+  await sink.waitFor(({ payload }) => payload.groupLabels.alertname === 'After')
+  // Alerts that could not be written are retried every ten seconds.
+  await sleep(11_000)
+  await expect.poll(() => problem(first)).toBeUndefined()
+  await expect.poll(() => first.process.output()).toMatch(/level=INFO msg="Storage recovered"/)
+  first.process.signal('SIGKILL')
+  await first.process.exited
 
-    const second = await start()
-    expect(await comments(second)).toEqual(['after', 'before'])
-    expect(await alertNames(second)).toEqual(['After', 'Before', 'Meanwhile'])
-    for (const name of ['Before', 'Meanwhile', 'After']) expect((await fire(second, name)).status).toBe(200)
-    await sleep(2500)
-    expect(['Before', 'Meanwhile', 'After'].map(notifications)).toEqual([1, 1, 1])
-  },
-)
+  const second = await start()
+  expect(await comments(second)).toEqual(['after', 'before'])
+  expect(await alertNames(second)).toEqual(['After', 'Before', 'Meanwhile'])
+  for (const name of ['Before', 'Meanwhile', 'After']) expect((await fire(second, name)).status).toBe(200)
+  await sleep(2500)
+  expect(['Before', 'Meanwhile', 'After'].map(notifications)).toEqual([1, 1, 1])
+})
 
 test('a damaged file on a full disk: recovered rows are there, and are written when there is space', async () => {
   const first = await start()
@@ -139,7 +134,7 @@ test('a damaged file on a full disk: recovered rows are there, and are written w
   expect(await comments(await start())).toEqual(['one', 'three', 'two'])
 })
 
-test('a read-only disk: it starts with the state on it, and writes as soon as it can', bulk, async () => {
+test('a read-only disk: it starts with the state on it, and writes as soon as it can', async () => {
   const first = await start()
   await fire(first, 'Before')
   await silence(first, 'before')

@@ -1,6 +1,5 @@
 // Causes each condition of src/model/conditions.ts in a real server. The real Prometheus, with the shipped rules and a
 // job that is still called `alertmanager`, must respond, and the Status tab and the log must name the problem.
-// @module-tag bulk
 // @module-tag root
 
 import { once } from 'node:events'
@@ -253,7 +252,8 @@ contexts: [{ name: test, context: { cluster: test, user: test, namespace: monito
         matchers: [{ name: 'alertname', value: 'Backup', isRegex: false }],
         ...{ cron: '0 * * * *', timeZone: 'UTC', duration: '30m', createdBy: 'drill', comment: 'drill' },
       }
-      expect((await router.post('/api/tocsin/v1/schedules', schedule)).status).toBe(200)
+      const reply = await router.post('/api/tocsin/v1/schedules', schedule)
+      if (!reply.ok) throw new Error(await reply.text())
       return router
     },
   },

@@ -1,7 +1,6 @@
 // A storm of mails through a real Exim with Debian's configuration. After a session's tenth mail, Exim still answers
 // 250, but leaves the mail for its next queue run.
 // @module-tag root
-// @module-tag bulk
 
 import { existsSync } from 'node:fs'
 import { mkdir, readFile } from 'node:fs/promises'

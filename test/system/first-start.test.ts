@@ -1,6 +1,5 @@
 // `npm start` as a new user meets it: from the URL that it prints to a delivered notification. The default webhook
 // needs port 5001.
-// @module-tag bulk
 
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

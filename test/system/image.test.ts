@@ -1,5 +1,4 @@
 // What can be tested of the container image without Docker: commands of the Dockerfile, in a scratch folder.
-// @module-tag bulk
 // @module-tag root
 
 import { chmodSync, readFileSync } from 'node:fs'

@@ -1,6 +1,5 @@
 // Every form in which Tocsin is shipped, installed outside the clone as the guide says. test/system/compose-check.ts
 // tests the image.
-// @module-tag bulk
 
 import { chmodSync, copyFileSync, existsSync, globSync, mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'

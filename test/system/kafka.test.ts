@@ -1,6 +1,5 @@
 // The event recorder's output to Kafka. Debian has no broker, so the brokers are librdkafka's mock
 // cluster, a test double that speaks the protocol. kcat runs it, and reads the messages back.
-// @module-tag bulk
 
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'

@@ -1,7 +1,6 @@
 // Tocsin with a real API server of Kubernetes, and only the permissions in config/kubernetes: AlertmanagerConfig
 // resources, and logins of service accounts. TOCSIN_TEST_CRD may name the operator's own definition of the resources.
 // The tests of resources build on each other.
-// @module-tag bulk
 
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'

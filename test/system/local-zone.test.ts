@@ -1,5 +1,4 @@
 // A container with the host's /etc/localtime mounted: the link still says UTC, but the file has another zone.
-// @module-tag bulk
 // @module-tag root
 
 import { expect, test } from 'vitest'

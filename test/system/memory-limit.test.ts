@@ -1,6 +1,5 @@
 // The built server under load in a cgroup with a memory limit, as in a container. The kernel kills a process that
 // exceeds the limit.
-// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { bodyAttacks } from '../bench/hostile/bodies.ts'

@@ -1,6 +1,5 @@
 // File systems that refuse locks: NFS without its lock service refuses all, and SMB those for writing. A filter of
 // system calls makes them fail.
-// @module-tag bulk
 
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'

@@ -1,5 +1,4 @@
 // A real TLS 1.2 server that does not offer secure renegotiation (RFC 5746), as some appliances and proxies.
-// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { startRouter } from '../support/processes/alert-router.ts'

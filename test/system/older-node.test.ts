@@ -1,5 +1,4 @@
 // The built server on the oldest Node.js that is preferred to the packaged one. `npm run test:all` installs it.
-// @module-tag bulk
 
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

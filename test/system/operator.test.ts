@@ -1,6 +1,5 @@
 // The built server as the Prometheus Operator starts it (pkg/alertmanager/statefulset.go), with the values of
 // kube-prometheus-stack that Tocsin ships: the Operator's arguments and files, a read-only root, and user 1000:2000.
-// @module-tag bulk
 
 import { chownSync, cpSync, mkdirSync, readFileSync, realpathSync, rmSync } from 'node:fs'
 import { join } from 'node:path'

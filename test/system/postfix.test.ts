@@ -1,6 +1,5 @@
 // A mail through a real Postfix, with STARTTLS and a login.
 // @module-tag root
-// @module-tag bulk
 
 import { chmod, mkdir, readdir, readFile } from 'node:fs/promises'
 import PostalMime from 'postal-mime'

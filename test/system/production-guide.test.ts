@@ -1,6 +1,5 @@
 // Follows docs/guides/production.md with its own files and commands, and the real nginx, Prometheus and browser. Only
 // paths and ports are replaced.
-// @module-tag bulk
 
 import { copyFileSync, mkdirSync, readFileSync } from 'node:fs'
 import { userInfo } from 'node:os'

@@ -1,5 +1,4 @@
 // The built server on what a small installation has: little memory, a small volume, or a network disk that stalls.
-// @module-tag bulk
 
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,5 +1,4 @@
 // What SpamAssassin makes of the built-in mails, with its local rules. It does not see the way that a mail has taken.
-// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { type RouterKind, startRouter } from '../support/processes/alert-router.ts'

@@ -1,6 +1,5 @@
 // How often the start has to wait for the disk. strace records all reads and writes. Only the first read of a part of a
 // file needs the disk, because the operating system then has it in memory, and so does a part that was written.
-// @module-tag bulk
 
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'

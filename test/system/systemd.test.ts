@@ -1,6 +1,5 @@
 // The built server under the restrictions of config/systemd/tocsin.service: its filters of system calls and address
 // families, a read-only system, and a /proc with nothing but processes.
-// @module-tag bulk
 
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,5 +1,6 @@
 // The first minutes after a move from Alertmanager. Its log says which incidents are open, but their alerts arrive one
 // by one, with the resends.
+// @module-tag bulk
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'

@@ -1,5 +1,6 @@
 // Prometheus posts to the instances of a cluster one after the other, so one of them may report a resolution that
 // another has yet to receive.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { randomNumbers } from '../support/random.ts'

@@ -1,6 +1,5 @@
 // The simulation of the whole, with members that reach each other through a real Redis. It runs in real time, so all
 // seeds run at once.
-// @module-tag bulk
 // @module-tag redis
 
 import { expect, test } from 'vitest'

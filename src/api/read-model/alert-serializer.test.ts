@@ -1,6 +1,7 @@
+// @module-tag bulk
+
 import { queryObjects } from 'node:v8'
 import { expect, test } from 'vitest'
-import { bulk } from '../../../test/support/bulk.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { zeroTimestamp } from '../../model/time/instant.ts'
 import { AlertSerializer } from './alert-serializer.ts'
@@ -15,7 +16,7 @@ function roundTrip(serializer: AlertSerializer, labels: LabelSet): unknown {
 test.each([
   { alerts: 1, labelsEach: 30_000 },
   { alerts: 300, labelsEach: 100 },
-])('the caches stay small when $alerts alerts invent $labelsEach label names each', bulk, ({ alerts, labelsEach }) => {
+])('the caches stay small when $alerts alerts invent $labelsEach label names each', ({ alerts, labelsEach }) => {
   const serializer = new AlertSerializer()
   const mapsBefore = queryObjects(Map, { format: 'count' })
   for (let alert = 0; alert < alerts; alert++) {

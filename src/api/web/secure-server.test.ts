@@ -4,6 +4,7 @@ import { request } from 'node:https'
 import { connect, type Socket } from 'node:net'
 import { connect as connectTls, type TLSSocket } from 'node:tls'
 import { describe, expect, test } from 'vitest'
+import { bulk } from '../../../test/support/bulk.ts'
 import { createCertificate, type KeyAndCertificate } from '../../../test/support/servers/certificates.ts'
 import { authority, certificateFor, webServer } from '../../../test/support/servers/listening-server.ts'
 
@@ -84,7 +85,7 @@ describe.each([
     expect(await sendRaw(socket, `GET / HTTP/1.1\r\nx: ${'y'.repeat(2 ** 20 + 1)}\r\n\r\n`)).toMatch(/^HTTP\/1\.1 431 /)
   })
 
-  test('requests, and handshakes, that arrive too slowly', async () => {
+  test('requests, and handshakes, that arrive too slowly', bulk, async () => {
     // A handshake on a busy machine takes up to a second.
     const limits = { headersTimeout: 2000, requestTimeout: 2000, connectionsCheckingInterval: 20 }
     await using server = await webServer(config, limits)

@@ -1,4 +1,5 @@
 // @module-tag redis
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { TextTable } from '../../../test/support/cluster/text-table.ts'

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { bulk } from '../../../test/support/bulk.ts'
 import {
   isValidLabelName,
   type MatcherMode,
@@ -84,7 +85,7 @@ test.each<[string, boolean, boolean]>([
 })
 
 // In quadratic time, this would take hours.
-test('a long text of blanks takes linear time', () => {
+test('a long text of blanks takes linear time', bulk, () => {
   const blanks = ' '.repeat(5_000_000)
 
   expect(parseMatcher(`a=${blanks}b${blanks}`, 'classic-mode').value).toBe('b')

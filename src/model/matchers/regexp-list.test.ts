@@ -1,5 +1,6 @@
 import { RE2JS, RE2Set } from 're2js'
 import { afterEach, expect, test, vi } from 'vitest'
+import { bulk } from '../../../test/support/bulk.ts'
 import { randomNumbers } from '../../../test/support/random.ts'
 import { LabelSet } from '../labels/label-set.ts'
 import { Matcher, tryMatchAll } from './matcher.ts'
@@ -20,7 +21,7 @@ function attempt<T>(make: () => T): T | undefined {
   }
 }
 
-test('a list is valid and matches exactly when the engine says so', () => {
+test('a list is valid and matches exactly when the engine says so', bulk, () => {
   const random = randomNumbers(5)
   const some = (items: readonly string[], most: number) =>
     Array.from({ length: random(most + 1) }, () => items[random(items.length)]).join('')

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { bulk } from '../../../test/support/bulk.ts'
 import type { Value } from '../../formats/go/value/value.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { zeroTimestamp } from '../../model/time/instant.ts'
@@ -217,7 +218,7 @@ describe('an endless template', () => {
     ],
     ['{{ $x := list }}{{ range 1000000 }}{{ $x = append $x 1 }}{{ end }}', 'exceeded maximum number of steps'],
     ['{{ $x := list }}{{ range 200000 }}{{ $x = list $x }}{{ end }}{{ $x }}', 'exceeded maximum depth or size'],
-  ])('%.80s', (text, message) => {
+  ])('%.80s', bulk, (text, message) => {
     expect(failure(() => rendered(text)).message).toContain(message)
   })
 })

@@ -8,7 +8,6 @@ import { buildIntegration, type IntegrationConfig } from '../../../src/integrati
 import type { DeliveryData } from '../../../src/model/notification.ts'
 import { SystemClock } from '../../../src/platform/event-loop/clock.ts'
 import { HttpNetwork } from '../../../src/platform/network/http-client/http-network.ts'
-import { bulkIf } from '../../support/bulk.ts'
 import { bareContext } from '../../support/integrations/bare-context.ts'
 import { defaultRenderers } from '../../support/integrations/default-renderers.ts'
 import { vendorServer } from '../../support/integrations/vendor-server.ts'
@@ -38,8 +37,8 @@ describe.each(vendorCases.map((vendor) => [vendor.vendor, vendor] as const))('%s
     expect(Object.keys(recording.cases)).toEqual(vendor.cases.map((one) => one.name))
   })
 
-  for (const [index, one] of vendor.cases.entries())
-    test(one.name, bulkIf(index % 8 > 0), async () => {
+  for (const one of vendor.cases)
+    test(one.name, async () => {
       const recorded = recording.cases[one.name] ?? []
       await using server = await vendorServer(vendor, one)
       await sendAll(vendor, one, server.addresses)

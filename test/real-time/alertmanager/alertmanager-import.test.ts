@@ -4,7 +4,6 @@
 
 import { cp } from 'node:fs/promises'
 import { expect, test } from 'vitest'
-import { bulk } from '../../support/bulk.ts'
 import { dataDirectory, startRouter } from '../../support/processes/alert-router.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { openWebhookSink } from '../../support/servers/webhook-sink.ts'
@@ -108,7 +107,7 @@ const incidents: readonly {
   },
 ]
 
-test('incidents that Alertmanager opened are closed under their own keys, and not opened again', bulk, async () => {
+test('incidents that Alertmanager opened are closed under their own keys, and not opened again', async () => {
   await using scratch = await scratchDirectory()
   await using sink = await openWebhookSink()
   const configFile = await scratch.write(

@@ -1,7 +1,6 @@
 // Runs amtool's commands with the real amtool and with Tocsin's command line, each against Tocsin and against the real
 // Alertmanager. All four have to print the same, after ids and times are replaced by relative ones. Each command
 // depends on those before it.
-// @module-tag bulk
 // @module-tag alertmanager
 
 import { join } from 'node:path'

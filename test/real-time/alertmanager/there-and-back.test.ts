@@ -1,7 +1,6 @@
 // Follows docs/guides/moving-from-alertmanager.md from the real Alertmanager to Tocsin and back, while a client keeps
 // sending alerts.
 // @module-tag alertmanager
-// @module-tag bulk
 
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'

@@ -1,5 +1,4 @@
 // A cluster whose members receive different alerts, for example because a load balancer distributes the requests.
-// @module-tag bulk
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'

@@ -1,5 +1,4 @@
 // Three Tocsins notify as one, although a receiver is slow and one of them is killed.
-// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import type { ListedGroup } from '../../support/crash/notification-checker.ts'

@@ -1,5 +1,4 @@
 // A session is valid at all members of a cluster, and a logout at one of them ends it at all.
-// @module-tag bulk
 // @module-tag redis
 
 import { expect, test } from 'vitest'

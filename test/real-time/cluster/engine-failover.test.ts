@@ -1,6 +1,5 @@
 // Engines of several servers: sentinels that replace a lost primary, and a cluster of Redis or Valkey that moves the
 // keys to another node.
-// @module-tag bulk
 // @module-tag redis
 // @module-tag valkey
 

@@ -107,7 +107,7 @@ const faults: readonly Fault[] = [
 for (const engine of engines)
   test.concurrent.each(faults)(
     `${engine}: $name`,
-    { tags: engine === 'redis' ? [engine] : [engine, 'bulk'] },
+    { tags: [engine] },
     async ({ flags, commands = [], url, prepare, problem }) => {
       await using scratch = await scratchDirectory()
       await using server = await startRedisServer(scratch, { engine, flags: flags ?? [] })
@@ -183,7 +183,7 @@ test.each([
   expect(socket.servername).toBe(expected)
 })
 
-test('with TLS, a member trusts the authorities in SSL_CERT_FILE', { tags: ['redis', 'bulk'] }, async () => {
+test('with TLS, a member trusts the authorities in SSL_CERT_FILE', { tags: ['redis'] }, async () => {
   await using scratch = await scratchDirectory()
   const { cert, key } = createCertificate({ name: 'cache', for: ['127.0.0.1'] })
   await using server = createServer({ cert, key }).listen(0, '127.0.0.1')
@@ -201,7 +201,7 @@ test('with TLS, a member trusts the authorities in SSL_CERT_FILE', { tags: ['red
   expect(router.process.output()).not.toMatch(/certificate/)
 })
 
-test('a member that was busy for three seconds goes on with the engine', { tags: ['redis', 'bulk'] }, async () => {
+test('a member that was busy for three seconds goes on with the engine', { tags: ['redis'] }, async () => {
   await using scratch = await scratchDirectory()
   await using server = await startRedisServer(scratch)
   await using member = openEngineMember('a', `redis://127.0.0.1:${server.port}`)

@@ -1,5 +1,4 @@
 // Three Tocsins notify while their engine, a real Redis or Valkey, is stopped, killed or emptied.
-// @module-tag bulk
 // @module-tag redis
 // @module-tag valkey
 

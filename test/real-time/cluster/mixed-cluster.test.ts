@@ -1,6 +1,5 @@
 // Clusters of Tocsins and real Alertmanagers. Every alert is posted to all members, as Prometheus does, and every
 // notification is sent once.
-// @module-tag bulk
 // @module-tag alertmanager
 // @module-tag redis
 

@@ -1,5 +1,4 @@
 // Three instances, and a rota whose members are responders in one account of Opsgenie.
-// @module-tag bulk
 
 import { expect, onTestFinished, test } from 'vitest'
 import { startTocsinCluster } from '../../support/processes/tocsin-cluster.ts'

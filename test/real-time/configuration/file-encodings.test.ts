@@ -1,5 +1,4 @@
 // Files that people write, as the editors and shells of other systems save them.
-// @module-tag bulk
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,6 +1,5 @@
 // A first start while the API server of Kubernetes cannot be used. test/system/kubernetes.test.ts has a real one that
 // comes back in time.
-// @module-tag bulk
 
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'

@@ -1,6 +1,5 @@
 // Regular expressions that take long to match, on the built server: worker threads match them for routes, inhibition
 // rules, silences and filters.
-// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { routerUnderTest, startRouter } from '../../support/processes/alert-router.ts'

@@ -1,6 +1,5 @@
 // Real servers and sockets for a minute of real time: unavailable receivers, reloads every second, and kills. The tests
 // run concurrently, since they mostly wait.
-// @module-tag bulk
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'

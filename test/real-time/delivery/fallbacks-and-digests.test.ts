@@ -1,5 +1,4 @@
 // Fallbacks, digests and heartbeats with real processes: after kill -9, and in clusters.
-// @module-tag bulk
 // @module-tag redis
 
 import { setTimeout as sleep } from 'node:timers/promises'

@@ -1,5 +1,4 @@
 // A whole server in real time, whose sending thread dies or hangs while it has notifications under way.
-// @module-tag bulk
 
 import { randomUUID } from 'node:crypto'
 import { BroadcastChannel, Worker } from 'node:worker_threads'

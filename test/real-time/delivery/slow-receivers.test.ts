@@ -1,5 +1,4 @@
 // Receivers that take longer than ten seconds, but answer before the next flush of the group: each is notified once.
-// @module-tag bulk
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'

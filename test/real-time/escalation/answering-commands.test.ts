@@ -1,5 +1,4 @@
 // Two people answer the same alert from their terminals, while the pager of the last step is down.
-// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { startRouter } from '../../support/processes/alert-router.ts'

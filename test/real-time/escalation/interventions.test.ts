@@ -1,6 +1,5 @@
 // The commands for acknowledgements, dead letters and tests, against real processes that are killed and that form a
 // cluster.
-// @module-tag bulk
 // @module-tag redis
 
 import { expect, test } from 'vitest'

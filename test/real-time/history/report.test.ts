@@ -1,6 +1,5 @@
 // The report against real servers and the real Prometheus: it counts what a webhook has received, and its advice saves
 // what it announces.
-// @module-tag bulk
 // @module-tag prometheus
 
 import { setTimeout } from 'node:timers/promises'

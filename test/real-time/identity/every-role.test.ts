@@ -3,7 +3,6 @@
 import { hashSync } from 'bcryptjs'
 import { expect, test } from 'vitest'
 import { tocsinRoot } from '../../../src/api/api-route.ts'
-import { bulkIf } from '../../support/bulk.ts'
 import {
   basic,
   bearer,
@@ -77,12 +76,12 @@ interface Client {
 }
 
 const runs = [
-  { over: 'HTTP/1.1', identities: 'tokens', isBulk: false },
-  ...Object.keys(protocols).map((over) => ({ over, identities: 'all identities', isBulk: true })),
+  { over: 'HTTP/1.1', identities: 'tokens', usesAll: false },
+  ...Object.keys(protocols).map((over) => ({ over, identities: 'all identities', usesAll: true })),
 ]
 
-for (const { over, identities, isBulk } of runs)
-  test(`every route, method and role with ${identities} over ${over}`, bulkIf(isBulk), async () => {
+for (const { over, identities, usesAll } of runs)
+  test(`every route, method and role with ${identities} over ${over}`, async () => {
     const { isTls, open } = protocols[over as keyof typeof protocols]
     await using issuer = await tokenIssuer()
     const config = (bound: readonly string[], tls: boolean) => {
@@ -133,7 +132,7 @@ for (const { over, identities, isBulk } of runs)
       .flatMap((route) => methods.map((method) => ({ route, method, line: `${method} ${route.path}` })))
       .sort((a, b) => Number(a.line === 'POST /-/logout') - Number(b.line === 'POST /-/logout'))
     const wrong: string[] = []
-    for (const { kind, user, headers = {}, certificate } of clients.filter(({ kind }) => isBulk || kind === 'token')) {
+    for (const { kind, user, headers = {}, certificate } of clients.filter(({ kind }) => usesAll || kind === 'token')) {
       using send = open(server.port, certificate)
       for (const { route, method, line } of requests) {
         const status = await send({ method, headers, path: route.path.replace(/:\w+/, '0'.repeat(32)) })

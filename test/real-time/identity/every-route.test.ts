@@ -1,9 +1,7 @@
 // Requests every route with every method, over each protocol, with each kind of credentials.
-// @module-tag bulk
 
 import { hashSync } from 'bcryptjs'
 import { expect, test } from 'vitest'
-import { bulkIf } from '../../support/bulk.ts'
 import { securedServer } from '../../support/identity/secured-server.ts'
 import { methods, protocols } from '../../support/servers/status-clients.ts'
 
@@ -84,7 +82,7 @@ const credentials = {
 }
 
 for (const [name, { isTls, open }] of Object.entries(protocols))
-  test(`every route over ${name}`, bulkIf(isTls), async () => {
+  test(`every route over ${name}`, async () => {
     await using server = await securedServer(
       (isTls ? 'tls_server_config: {cert_file: server.crt, key_file: server.key}\n' : '') + users,
     )

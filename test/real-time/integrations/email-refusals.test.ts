@@ -237,6 +237,7 @@ describe('sessions', () => {
 
   test.each([true, false])(
     'a login without STARTTLS gets advice that works, with require_tls: %s',
+    { tags: ['linux'] },
     async (require_tls) => {
       await using peer = await smtpPeer({ extensions: ['AUTH PLAIN'] }, { host: '127.0.0.2' })
       const login = { auth_username: 'u', auth_password: 'p', require_tls }

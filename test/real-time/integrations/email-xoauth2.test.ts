@@ -1,5 +1,4 @@
 // Mails with XOAUTH2, from a real process through an SMTP server, with the tokens of a token endpoint.
-// @module-tag bulk
 
 import type { AddressInfo } from 'node:net'
 import { SMTPServer } from 'smtp-server'

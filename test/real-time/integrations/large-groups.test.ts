@@ -1,5 +1,4 @@
 // Groups of thousands of alerts, on the built server: worker threads compose their messages.
-// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { routerUnderTest, startRouter } from '../../support/processes/alert-router.ts'

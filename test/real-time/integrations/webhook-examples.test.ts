@@ -1,5 +1,4 @@
 // The examples for services without an integration, over real connections, against mocks of these services.
-// @module-tag bulk
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parse } from 'yaml'

@@ -6,7 +6,6 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { bulk } from '../../support/bulk.ts'
 import { nodeExecutable } from '../../support/processes/alert-router.ts'
 import { run, startProcess } from '../../support/processes/child-process.ts'
 import { type ScratchDirectory, scratchDirectory } from '../../support/scratch-directory.ts'
@@ -31,23 +30,19 @@ async function pipe(scratch: ScratchDirectory): Promise<string> {
   return join(scratch.path, 'pipe')
 }
 
-test.each(['SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const)(
-  '%s does not end it while it reads its flags',
-  bulk,
-  async (signal) => {
-    await using scratch = await scratchDirectory()
-    const file = await pipe(scratch)
-    await using server = startProcess([bin, `@${file}`])
-    {
-      await using writer = await open(file, 'w')
-      server.signal(signal)
-      await writer.write(flags(scratch, await scratch.write('alertmanager.yml', config)).join('\n'))
-    }
-    await server.printed(/Listening on/)
-    expect(await server.stop()).toEqual(cleanExit)
-    expect(server.output()).not.toContain('Debugger')
-  },
-)
+test.each(['SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const)('%s does not end it while it reads its flags', async (signal) => {
+  await using scratch = await scratchDirectory()
+  const file = await pipe(scratch)
+  await using server = startProcess([bin, `@${file}`])
+  {
+    await using writer = await open(file, 'w')
+    server.signal(signal)
+    await writer.write(flags(scratch, await scratch.write('alertmanager.yml', config)).join('\n'))
+  }
+  await server.printed(/Listening on/)
+  expect(await server.stop()).toEqual(cleanExit)
+  expect(server.output()).not.toContain('Debugger')
+})
 
 test('SIGHUP does not end the launcher', async () => {
   await using scratch = await scratchDirectory()

@@ -1,5 +1,4 @@
 // Input that people and their programs really send. Tocsin accepts it, or names the mistake.
-// @module-tag bulk
 
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

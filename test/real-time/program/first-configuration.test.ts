@@ -1,5 +1,4 @@
 // Follows the guide "Your first configuration" with the real Prometheus. Only the ports and `group_wait` are replaced.
-// @module-tag bulk
 // @module-tag prometheus
 
 import { readFileSync, symlinkSync } from 'node:fs'

@@ -1,5 +1,4 @@
 // Follows the guide Getting started: its configuration, its mailbox and its commands, on free ports.
-// @module-tag bulk
 
 import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'

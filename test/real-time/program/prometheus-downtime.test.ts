@@ -2,7 +2,6 @@
 // eight.
 // @module-tag prometheus
 // @module-tag redis
-// @module-tag bulk
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type ExpectStatic, test, vi } from 'vitest'

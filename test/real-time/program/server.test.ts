@@ -4,7 +4,6 @@ import { readdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { bulk } from '../../support/bulk.ts'
 import {
   type AlertRouter,
   dataDirectory,
@@ -114,7 +113,7 @@ test('the webhook is notified of an alert after group_wait, and when it resolves
   expect(sink.arrivals).toHaveLength(2)
 })
 
-test('SIGHUP loads a new configuration; an invalid one only changes the metric', bulk, async () => {
+test('SIGHUP loads a new configuration; an invalid one only changes the metric', async () => {
   const router = await start()
   const reloaded = async (succeeded: 0 | 1): Promise<void> => {
     await expect
@@ -149,7 +148,7 @@ test.each(['SIGTERM', 'SIGINT'] as const)('%s ends it with exit code 0', async (
   expect(await router.process.exited).toEqual({ code: 0, signal: null })
 })
 
-test('after a restart, silences are active, nothing is repeated, and resolved alerts are notified', bulk, async () => {
+test('after a restart, silences are active, nothing is repeated, and resolved alerts are notified', async () => {
   const before = await start()
   const startsAt = new Date().toISOString()
   await before.post('/api/v2/alerts', [firing('Outage', { startsAt })])
@@ -233,7 +232,7 @@ test.runIf(routerUnderTest === 'tocsin')('an acknowledged silence survives SIGKI
 test.runIf(routerUnderTest === 'tocsin').each([
   { order: 'SIGTERM', signals: ['SIGTERM'] },
   { order: 'Ctrl-C under npm, which arrives twice,', signals: ['SIGINT', 'SIGINT'] },
-] as const)('$order lets a send in flight come to its end', bulk, async ({ signals }) => {
+] as const)('$order lets a send in flight come to its end', async ({ signals }) => {
   const before = await start()
   sink.delayResponses(1000)
   const startsAt = new Date().toISOString()
@@ -252,22 +251,18 @@ test.runIf(routerUnderTest === 'tocsin').each([
   expect(sink.arrivals.filter(named('Outage'))).toHaveLength(1)
 })
 
-test.runIf(routerUnderTest === 'tocsin')(
-  'garbage in the data directory is quarantined, and it starts',
-  bulk,
-  async () => {
-    const first = await start()
-    await first.process.stop()
-    const data = dataDirectory(routerUnderTest, scratch.path)
-    const files = await readdir(data)
-    expect(files.length).toBeGreaterThan(0)
-    for (const file of files) await writeFile(join(data, file), 'garbage')
+test.runIf(routerUnderTest === 'tocsin')('garbage in the data directory is quarantined, and it starts', async () => {
+  const first = await start()
+  await first.process.stop()
+  const data = dataDirectory(routerUnderTest, scratch.path)
+  const files = await readdir(data)
+  expect(files.length).toBeGreaterThan(0)
+  for (const file of files) await writeFile(join(data, file), 'garbage')
 
-    const second = await start()
-    expect(await second.get('/api/v2/silences')).toEqual([])
-    expect((await readdir(data)).length).toBeGreaterThan(files.length)
-  },
-)
+  const second = await start()
+  expect(await second.get('/api/v2/silences')).toEqual([])
+  expect((await readdir(data)).length).toBeGreaterThan(files.length)
+})
 
 /** A time with an offset, which the payload has to preserve. */
 function localTime(at: number): string {

@@ -1,7 +1,6 @@
 // Traces, as a collector receives them. The real Alertmanager runs the same test.
 
 import { expect, test } from 'vitest'
-import { bulk } from '../../support/bulk.ts'
 import { type RouterKind, serverCommand, startRouter } from '../../support/processes/alert-router.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { createCertificate } from '../../support/servers/certificates.ts'
@@ -125,7 +124,7 @@ for (const { kind, protocol, tracing, ...more } of [
       )
   })
 
-test.each(['dns:///', 'passthrough:///'])('the endpoint is a target of gRPC: %sHOST:PORT', bulk, async (scheme) => {
+test.each(['dns:///', 'passthrough:///'])('the endpoint is a target of gRPC: %sHOST:PORT', async (scheme) => {
   await using collector = await openTraceCollector({ protocol: 'grpc' })
   await traceOneAlert('tocsin', collector, 'insecure: true', { endpoint: scheme + collector.endpoint })
   expect(collector.spans).not.toEqual([])
@@ -137,7 +136,7 @@ test('the endpoint of gRPC keeps port 80', { tags: ['root'] }, async () => {
   expect(collector.spans).not.toEqual([])
 })
 
-test('traces over HTTP take the proxy of the environment', bulk, async () => {
+test('traces over HTTP take the proxy of the environment', async () => {
   await using proxy = await openTraceCollector({ protocol: 'http' })
   await traceOneAlert('tocsin', proxy, 'insecure: true, client_type: http', {
     endpoint: 'collector.invalid:4318',

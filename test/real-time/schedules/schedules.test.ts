@@ -1,6 +1,5 @@
 // Schedules and notices about silences with real processes: the command line, other clients, kill -9, clusters, and
 // hostile rules.
-// @module-tag bulk
 // @module-tag alertmanager
 // @module-tag redis
 

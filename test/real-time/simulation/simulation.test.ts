@@ -1,5 +1,4 @@
 // Simulations with the history of a real server: by the command, and by the API, whose configurations are not trusted.
-// @module-tag bulk
 
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'

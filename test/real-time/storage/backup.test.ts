@@ -7,7 +7,6 @@ import { expect, test } from 'vitest'
 import { type Installation, install, use } from '../../releases/installation.ts'
 import { today } from '../../releases/release.ts'
 import { readStoredState } from '../../releases/stored-state.ts'
-import { bulk } from '../../support/bulk.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 
 async function stateOf(server: Installation) {
@@ -18,7 +17,7 @@ async function stateOf(server: Installation) {
   return { silences: silences as unknown[], schedules, acknowledgements, overrides, deadLetters: ids }
 }
 
-test('a restored server has everything that was confirmed before the backup began', bulk, async () => {
+test('a restored server has everything that was confirmed before the backup began', async () => {
   await using folder = await scratchDirectory()
   await using original = await install(today, folder.path)
   await use(original, folder.path)
@@ -59,7 +58,7 @@ test('a restored server has everything that was confirmed before the backup bega
   expect(restored.process.output()).not.toMatch(/quarantined|damaged/i)
 })
 
-test('a start says that the file with the silences is empty', bulk, async () => {
+test('a start says that the file with the silences is empty', async () => {
   await using folder = await scratchDirectory()
   await using original = await install(today, folder.path)
   await original.process.stop()

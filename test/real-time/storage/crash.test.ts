@@ -1,5 +1,4 @@
 // Kills the process at random instants under load, and checks what it had acknowledged.
-// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { crashRun } from '../../support/crash/crash-run.ts'

@@ -1,6 +1,5 @@
 // The history of a process that is killed while it writes. history-recorder.test.ts shows that an entry is written
 // within a second.
-// @module-tag bulk
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'

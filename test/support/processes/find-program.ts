@@ -8,7 +8,7 @@ import { spawnSync } from 'node:child_process'
  * @param oldest the oldest version that will do, such as `0.33`
  */
 export function findProgram(commands: readonly (readonly string[])[], oldest = '0'): readonly string[] | undefined {
-  // With this variable, .ci/run checks that tests are skipped on a machine that lacks their programs.
+  // With this variable, .ci/run checks that `npm test` passes on a machine that lacks these programs.
   if (process.env.HIDE_PROGRAMS === '1') return undefined
   return commands.find(([program = '', ...args]) => {
     const { status, stdout, stderr } = spawnSync(program, [...args, '--version'], { encoding: 'utf8' })

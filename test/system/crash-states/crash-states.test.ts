@@ -1,6 +1,5 @@
 // Data directories as a crash leaves them, at instants of every kind. `node test/system/crash-states/simulate.ts
 // --states 20000` tries more of them.
-// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { randomNumbers } from '../../support/random.ts'

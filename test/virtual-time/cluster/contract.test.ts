@@ -127,9 +127,9 @@ const alone = { name: 'an instance without others', openSite: openAlone, tags: [
 
 const clusters = [
   { name: 'peers', openSite: openPeers, tags: [] },
-  { name: 'members that use Redis', openSite: openWith('redis'), tags: ['redis'] },
-  { name: 'members that use Valkey', openSite: openWith('valkey'), tags: ['valkey'] },
-  { name: 'peers that also use Redis', openSite: openPeersWithEngine, tags: ['redis'] },
+  { name: 'members that use Redis', openSite: openWith('redis'), tags: ['redis', 'bulk'] },
+  { name: 'members that use Valkey', openSite: openWith('valkey'), tags: ['valkey', 'bulk'] },
+  { name: 'peers that also use Redis', openSite: openPeersWithEngine, tags: ['redis', 'bulk'] },
 ]
 
 for (const { name, openSite, tags } of [alone, ...clusters])

@@ -1,4 +1,5 @@
 // A configuration in parts, in virtual time. Each step of a timeline takes a minute, and groups wait for 30 seconds.
+// @module-tag bulk
 
 import { rm } from 'node:fs/promises'
 import { expect, test } from 'vitest'

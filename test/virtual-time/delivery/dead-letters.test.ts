@@ -1,5 +1,6 @@
 // Timelines of dead letters. In each of them, the receiver refuses the first notification of A, and is repaired after a
 // minute.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
 import type { WireExplainedDeadLetters } from '../../../src/features/dead-letters/schema.ts'

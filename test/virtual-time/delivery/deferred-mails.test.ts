@@ -1,4 +1,5 @@
 // A mail that its server accepts for one recipient, and refuses for another for now.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { mailReceiver, type Script, withScriptedServices } from '../../support/scripted-services.ts'

@@ -1,4 +1,5 @@
 // Timelines of delivery: receivers that fail for hours, and what they are sent when they are back.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
 import { timeline } from '../../support/timeline/timeline.ts'

@@ -1,5 +1,6 @@
 // Receivers that are down for an hour, each in another way: what they are sent afterwards, and that others are not
 // affected.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { timeline } from '../../support/timeline/timeline.ts'

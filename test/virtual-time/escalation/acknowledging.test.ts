@@ -1,4 +1,5 @@
 // Timelines of acknowledgements. In each of them, A begins to fire at noon.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
 import { ack, fire, type Steps, timelineOf, unack } from '../../support/timeline/intervention-words.ts'

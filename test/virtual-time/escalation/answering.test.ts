@@ -1,4 +1,5 @@
 // Answering from a message: what its link offers later, and what messages say about acknowledgements.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
 import { groupId } from '../../../src/alerting/escalation/escalation-records.ts'

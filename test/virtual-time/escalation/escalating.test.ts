@@ -1,4 +1,5 @@
 // Timelines of escalations. In each of them, A begins to fire at noon, and its first notification is due 30 s later.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
 import { parseConfig } from '../../support/parse-config.ts'

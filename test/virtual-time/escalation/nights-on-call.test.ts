@@ -1,8 +1,8 @@
 // Nights of an on-call team, with everything that each person gets. `a` is the route's receiver, and `b` the second,
 // after 15 minutes.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
-import { bulk } from '../../support/bulk.ts'
 import { ack, escalateNow, fire, type Steps, timelineOf } from '../../support/timeline/intervention-words.ts'
 import {
   alert,
@@ -199,7 +199,7 @@ describe('a problem that outlasts --data.retention', () => {
       .map((line) => line.split(' ')[1])
       .toSorted()
 
-  test('is closed at the shift before, and at its step', bulk, async () => {
+  test('is closed at the shift before, and at its step', async () => {
     expect(await endsOf(team({ ...slow, routes }, { time_intervals }), {})).toEqual(['/a', '/b', '/c'])
   })
 

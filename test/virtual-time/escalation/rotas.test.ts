@@ -1,5 +1,6 @@
 // Timelines of rotas. `a`, `b` and `c` take turns for an hour each, and `a` is on call from noon, when the timelines
 // begin.
+// @module-tag bulk
 
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { LabelSet } from '../../../src/model/labels/label-set.ts'

@@ -1,5 +1,6 @@
 // For every alert of many timelines, the explanation has to state the true cause: why its receiver was or was not
 // notified.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import type { SharedTable } from '../../../src/cluster/cluster.ts'

@@ -1,9 +1,9 @@
 // Timelines after which an alert is explained.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
 import type { WireGroup, WireGroups } from '../../../src/api/tocsin/schema.ts'
 import type { WireExplainedGroup, WireExplanation } from '../../../src/features/explain/schema.ts'
-import { bulk } from '../../support/bulk.ts'
 import { discardedHistory } from '../../support/storage/history.ts'
 import { scenarioConfig, scenarioEnd, scenarioSeeds, scenarioSteps } from '../../support/timeline/random-scenario.ts'
 import { timeline } from '../../support/timeline/timeline.ts'
@@ -95,7 +95,7 @@ describe('the explanation says', () => {
 })
 
 for (const seed of scenarioSeeds)
-  test(`explanations agree with what happens, before and after each flush: scenario ${seed}`, bulk, async () => {
+  test(`explanations agree with what happens, before and after each flush: scenario ${seed}`, async () => {
     await using testbed = await openVirtualTestbed({ config: scenarioConfig(), hasHistory: true })
     const get = async <T>(path: string): Promise<T> =>
       JSON.parse((await testbed.call({ method: 'GET', path: `/api/tocsin/v1/${path}` })).body) as T

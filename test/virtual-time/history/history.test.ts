@@ -1,8 +1,8 @@
 // Timelines of what the history records.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
 import type { WireHistory, WireHistoryEntry } from '../../../src/features/history/schema.ts'
-import { bulkIf } from '../../support/bulk.ts'
 import { scenarioConfig, scenarioEnd, scenarioSeeds, scenarioSteps } from '../../support/timeline/random-scenario.ts'
 import { timeline } from '../../support/timeline/timeline.ts'
 import { playTimeline } from '../../support/timeline/timeline-player.ts'
@@ -206,31 +206,27 @@ test.each([
 })
 
 for (const seed of scenarioSeeds)
-  test(
-    `the notifications in the history are those that the receivers got: scenario ${seed}`,
-    bulkIf(seed > 0),
-    async () => {
-      await using testbed = await openVirtualTestbed({ config: scenarioConfig(), hasHistory: true })
-      const requests = await playTimeline({ steps: scenarioSteps(seed), until: scenarioEnd }, testbed)
-      const { body } = await testbed.call({
-        method: 'GET',
-        path: '/api/tocsin/v1/history?format=jsonl&kind=notification+sent',
-      })
-      const entries = body
-        .split('\n')
-        .slice(0, -1)
-        .map((line) => JSON.parse(line) as WireHistoryEntry)
-      const recorded = entries.map(({ groupKey, receiver, alerts }) => [
-        groupKey,
-        receiver,
-        ...alerts.map(({ fingerprint }) => fingerprint).toSorted(),
-      ])
-      const received = requests.map(({ payload }) => [
-        payload.groupKey,
-        payload.receiver,
-        ...payload.alerts.map(({ fingerprint }) => fingerprint).toSorted(),
-      ])
-      expect(recorded.length).toBeGreaterThan(50)
-      expect(recorded.map(String).toSorted()).toEqual(received.map(String).toSorted())
-    },
-  )
+  test(`the notifications in the history are those that the receivers got: scenario ${seed}`, async () => {
+    await using testbed = await openVirtualTestbed({ config: scenarioConfig(), hasHistory: true })
+    const requests = await playTimeline({ steps: scenarioSteps(seed), until: scenarioEnd }, testbed)
+    const { body } = await testbed.call({
+      method: 'GET',
+      path: '/api/tocsin/v1/history?format=jsonl&kind=notification+sent',
+    })
+    const entries = body
+      .split('\n')
+      .slice(0, -1)
+      .map((line) => JSON.parse(line) as WireHistoryEntry)
+    const recorded = entries.map(({ groupKey, receiver, alerts }) => [
+      groupKey,
+      receiver,
+      ...alerts.map(({ fingerprint }) => fingerprint).toSorted(),
+    ])
+    const received = requests.map(({ payload }) => [
+      payload.groupKey,
+      payload.receiver,
+      ...payload.alerts.map(({ fingerprint }) => fingerprint).toSorted(),
+    ])
+    expect(recorded.length).toBeGreaterThan(50)
+    expect(recorded.map(String).toSorted()).toEqual(received.map(String).toSorted())
+  })

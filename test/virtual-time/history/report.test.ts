@@ -1,4 +1,5 @@
 // The report of a whole server after a week in virtual time.
+// @module-tag bulk
 
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { formatReport } from '../../../src/app/cli/commands/format-report.ts'
@@ -8,7 +9,6 @@ import type { WireReport } from '../../../src/features/report/schema.ts'
 import { ManualClock } from '../../../src/features/simulation/manual-clock.ts'
 import { day, hour, minute } from '../../../src/model/time/instant.ts'
 import { nextIteration } from '../../../src/platform/event-loop/next-iteration.ts'
-import { bulk } from '../../support/bulk.ts'
 import { calmWeek, type Incident, noisyWeek, playWeek, teamConfiguration } from '../../support/noisy-week.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { memoryHistory } from '../../support/storage/history.ts'
@@ -87,13 +87,13 @@ test('advice states its price, and marks what was acknowledged', () => {
   expect(formatReport(report, String)).toContain('114 fewer; 3 up to 5m later (3 acknowledged!); 57 never')
 })
 
-test.each(['TargetDown', 'CertExpiry'])('the lines for the route of %s save what was announced', bulk, async (name) => {
+test.each(['TargetDown', 'CertExpiry'])('the lines for the route of %s save what was announced', async (name) => {
   const [finding] = alertOf(name)?.findings ?? []
   const { sent } = await played(noisyWeek(), editRoutes(configuration, finding?.routes ?? []))
   expect(noisy.sent.length - sent.length).toBe(finding?.saved)
 })
 
-test('a rule that is always silenced stays if it inhibits another', bulk, async () => {
+test('a rule that is always silenced stays if it inhibits another', async () => {
   const { report } = await played(
     [
       { labels: { alertname: 'Source' }, at: 0, lasts: 8 * day, isSilence: true },
@@ -124,7 +124,7 @@ test('the terminal shows the lines to paste with their indentation', () => {
   )
 })
 
-test('a configuration with environment variables is replayed with their values', bulk, async () => {
+test('a configuration with environment variables is replayed with their values', async () => {
   vi.stubEnv('REPEAT', '1h')
   onTestFinished(() => void vi.unstubAllEnvs())
   const { report } = await played(

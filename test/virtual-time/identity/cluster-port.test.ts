@@ -1,5 +1,6 @@
 // The cluster port knows no logins, so a server that has some opens it only on request, and says when everyone can
 // join.
+// @module-tag bulk
 
 import { hashSync } from 'bcryptjs'
 import { describe, expect, test } from 'vitest'

@@ -1,4 +1,5 @@
 // Passwords, tokens, proxies and certificates, with the attacks on each, and the rate limit.
+// @module-tag bulk
 
 import { once } from 'node:events'
 import { request } from 'node:http'

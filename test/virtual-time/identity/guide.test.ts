@@ -1,4 +1,5 @@
 // A server starts with each example of the security guide and of its reference.
+// @module-tag bulk
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'

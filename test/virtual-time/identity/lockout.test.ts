@@ -1,4 +1,5 @@
 // Prometheus is locked out, or the web configuration is broken: the server says so, and resolves nothing.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { minute, second } from '../../../src/model/time/instant.ts'

@@ -1,4 +1,5 @@
 // The providers that companies have, each as a mock with the claims of its documentation.
+// @module-tag bulk
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { decodeJwt } from 'jose'

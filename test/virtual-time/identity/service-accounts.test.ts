@@ -1,4 +1,5 @@
 // Tokens of Kubernetes service accounts, against a test double of the API server.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
 import { hour, minute, second } from '../../../src/model/time/instant.ts'

@@ -1,5 +1,6 @@
 // Logins, sessions and logouts against a provider that misbehaves on request. test/browser/login.test.ts has a real
 // one.
+// @module-tag bulk
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { hour, minute, second } from '../../../src/model/time/instant.ts'

@@ -1,4 +1,5 @@
 // Requirements for all integrations: those in the registry, and one that only tests have.
+// @module-tag bulk
 
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -9,7 +10,6 @@ import { integrations } from '../../../src/integrations/registry.ts'
 import { SystemClock } from '../../../src/platform/event-loop/clock.ts'
 import { HttpNetwork } from '../../../src/platform/network/http-client/http-network.ts'
 import type { HttpRequest, HttpResponse, Network } from '../../../src/platform/network/network.ts'
-import { bulkIf } from '../../support/bulk.ts'
 import { deliveredAlert, deliveryOf } from '../../support/delivery.ts'
 import { bareContext } from '../../support/integrations/bare-context.ts'
 import { defaultRenderers } from '../../support/integrations/default-renderers.ts'
@@ -163,7 +163,7 @@ describe.each(named(all))('the schema of %s', (name, definition) => {
 })
 
 for (const [name, definition] of named(overHttp))
-  describe(name, bulkIf(!['webhook', 'pagerduty'].includes(name)), () => {
+  describe(name, () => {
     test.each([500, 502, 503, 504, 599])('retries after %d', async (status) => {
       const result = await send(definition, { network: respondingWith({ status, body: 'no' }) })
       expect(result).toMatchObject({ sent: false, retry: !withTokens.has(name) })

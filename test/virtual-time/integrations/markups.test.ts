@@ -1,5 +1,6 @@
 // In each markup, a text is shown with the characters and lines that it was written with, and makes no format, mention
 // or disguised link.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { elementsOf, marked } from '../../../src/integrations/msteamsv2/text-runs.ts'

@@ -1,4 +1,5 @@
 // For every example, the server's preview of its firing alerts equals what the service receives.
+// @module-tag bulk
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parse, stringify } from 'yaml'
@@ -6,7 +7,6 @@ import type { WirePreview } from '../../../src/features/simulation/preview/schem
 import type { SimulatedAttempt } from '../../../src/features/simulation/simulated-integration.ts'
 import { messageFields } from '../../../src/features/simulation/testing/message-fields.ts'
 import { integrations } from '../../../src/integrations/registry.ts'
-import { bulkIf } from '../../support/bulk.ts'
 import { exampleText } from '../../support/integrations/integration-example.ts'
 import { serviceMocks } from '../../support/integrations/service-mocks.ts'
 import { ManualClock } from '../../support/manual-clock.ts'
@@ -67,7 +67,7 @@ beforeAll(async () => {
 afterAll(() => resources.disposeAsync())
 
 for (const name of names)
-  test(name, bulkIf(name !== 'email'), async () => {
+  test(name, async () => {
     bodies.length = 0
     const payload = Array.from({ length: 20 }, (_, n) => ({
       labels: { alertname: 'DiskFull', team: name, instance: `db-${n}`, severity: 'critical' },

@@ -1,5 +1,6 @@
 // With `message_style: readable`, each integration drops nothing while it has room, keeps its vendor's limits, and no
 // text of an alert becomes markup.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
 import { integrations } from '../../../src/integrations/registry.ts'
@@ -7,7 +8,6 @@ import { payloadOf } from '../../../src/integrations/rendering/payload.ts'
 import type { Alert } from '../../../src/model/alert.ts'
 import { LabelSet } from '../../../src/model/labels/label-set.ts'
 import { titleOf } from '../../../src/model/message/title.ts'
-import { bulkIf } from '../../support/bulk.ts'
 import { deliveredAlert, deliveryOf, resolvedAt } from '../../support/delivery.ts'
 import { readers } from '../../support/integrations/markup-readers.ts'
 import { sendWithExample } from '../../support/integrations/vendor-limits.ts'
@@ -100,7 +100,7 @@ test('every integration is among them', () => {
 })
 
 for (const count of [1, 3, 500])
-  describe(`of ${count} alerts`, bulkIf(count > 3), () => {
+  describe(`of ${count} alerts`, () => {
     test.each(media)('%s %j', async (name, options, textOf, read) => {
       const sent = await sendWithExample(name, delivery(count), options)
       expect([sent.result.sent, sent.exceeded]).toEqual([true, []])

@@ -1,5 +1,6 @@
 // What a person reads with `message_style: readable`, from the alerts that clients post to the title and the text of a
 // webhook.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { LabelSet } from '../../../src/model/labels/label-set.ts'

@@ -1,5 +1,6 @@
 // A provider that accepts each refresh token once, and a server that is reloaded and restarted. Tokens travel over real
 // HTTP.
+// @module-tag bulk
 
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,7 +1,7 @@
 // Timelines of reloads, crashes, restarts and a wall clock that is set: none of them repeats or loses a notification.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
-import { bulk } from '../../support/bulk.ts'
 import { timeline } from '../../support/timeline/timeline.ts'
 import { type Action, spanOf } from '../../support/timeline/timeline-case.ts'
 import { describeRequest } from '../../support/timeline/timeline-comparison.ts'
@@ -396,7 +396,7 @@ describe('a crash', () => {
       .sends('30s /a first notification: A', '32s /a first notification: A')
   })
 
-  test('every seven minutes changes nothing', bulk, async () => {
+  test('every seven minutes changes nothing', async () => {
     await timeline(usual)
       .every('1m', { to: '9h' }, post(alert('A', { startsAt: '-1h' }), alert('B')))
       .every('7m', { from: '17s', to: '9h' }, crash())

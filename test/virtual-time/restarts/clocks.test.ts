@@ -1,4 +1,5 @@
 // The wall clock is wrong for a while: what the receivers are sent meanwhile and afterwards.
+// @module-tag bulk
 
 import { describe, test } from 'vitest'
 import { timeline } from '../../support/timeline/timeline.ts'

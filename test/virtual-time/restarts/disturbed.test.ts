@@ -1,8 +1,8 @@
 // Random timelines, played with and without crashes, restarts and reloads at random times: the receivers are sent the
 // same.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
-import { bulk, bulkIf } from '../../support/bulk.ts'
 import { type Random, randomNumbers } from '../../support/random.ts'
 import {
   scenarioConfig,
@@ -60,8 +60,8 @@ function anyTimes(random: Random, count: number, action: (i: number) => Action):
 const timerLag: Second = 0.1
 
 for (const seed of scenarioSeeds)
-  describe(`scenario ${seed} sends the same when`, bulkIf(seed > 0), () => {
-    test.each([1, 3, 20])('killed %i times', bulk, async (count) => {
+  describe(`scenario ${seed} sends the same when`, () => {
+    test.each([1, 3, 20])('killed %i times', async (count) => {
       const steps = anyTimes(randomNumbers(1000 * seed + count), count, crash)
       expect(await disturbedBy(seed, { steps, tolerance: count * timerLag })).toEqual([])
     })
@@ -71,19 +71,19 @@ for (const seed of scenarioSeeds)
       expect(await disturbedBy(seed, { steps, tolerance: 0 })).toEqual([])
     })
 
-    test('reloaded a hundred times', bulk, async () => {
+    test('reloaded a hundred times', async () => {
       const steps = anyTimes(randomNumbers(1000 * seed), 100, () => reload(scenarioConfig()))
       expect(await disturbedBy(seed, { steps, tolerance: 0 })).toEqual([])
     })
 
-    test('reloaded a hundred times, with a route that is added and removed', bulk, async () => {
+    test('reloaded a hundred times, with a route that is added and removed', async () => {
       const other = { receiver: 'd', matchers: ['team="none"'], group_interval: '7m' }
       const files = [scenarioConfig([other, ...scenarioRoutes]), scenarioConfig()]
       const steps = anyTimes(randomNumbers(1000 * seed), 100, (i) => reload(files[i % 2] as string))
       expect(await disturbedBy(seed, { steps, tolerance: 0 })).toEqual([])
     })
 
-    test('reloaded a hundred times, with changing matchers', bulk, async () => {
+    test('reloaded a hundred times, with changing matchers', async () => {
       const [first, second] = scenarioRoutes
       const files = ['team=~"c|none"', 'team="c"'].map((matcher) =>
         scenarioConfig([first as YamlObject, { ...second, matchers: [matcher] }], { inhibits: false }),

@@ -1,4 +1,5 @@
 // Starts after a downtime. As from Prometheus, A keeps its start, and comes once a minute with four minutes to live.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
 import { ack, fire } from '../../support/timeline/intervention-words.ts'

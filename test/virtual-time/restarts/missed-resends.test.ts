@@ -1,5 +1,6 @@
 // Freezes, changes of the clock and rejected posts. As from Prometheus, alerts keep their start, and are valid for four
 // minutes.
+// @module-tag bulk
 
 import { describe, expect, test } from 'vitest'
 import { ack } from '../../support/timeline/intervention-words.ts'

@@ -1,4 +1,5 @@
 // Timelines of idle silences, of `silence_events`, and of `renotify`.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import {

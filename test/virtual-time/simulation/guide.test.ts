@@ -1,5 +1,6 @@
 // The guide about tests of configurations is true: its tests pass, and its failure looks as it says. The tests of the
 // examples pass, too.
+// @module-tag bulk
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

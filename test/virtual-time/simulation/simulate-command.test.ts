@@ -1,11 +1,11 @@
 // `tocsin simulate`, with the exported histories of whole servers in virtual time. SCENARIOS=50 tries more random ones.
+// @module-tag bulk
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import type { SharedTable } from '../../../src/cluster/cluster.ts'
 import type { WireSimulation } from '../../../src/features/simulation/schema.ts'
-import { bulk, bulkIf } from '../../support/bulk.ts'
 import { openClusterOfOne } from '../../support/cluster/cluster-of-one.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { ack, unack } from '../../support/timeline/intervention-words.ts'
@@ -64,7 +64,7 @@ const lasting = (name: string) => alert(name, { startsAt: 'now', endsAt: '+60d' 
 
 describe('under its own configuration, nothing differs from the history', () => {
   for (const seed of scenarioSeeds)
-    test(`of scenario ${seed}`, bulkIf(seed > 0), async () => {
+    test(`of scenario ${seed}`, async () => {
       const { history, received } = await record({
         config: scenarioConfig(),
         steps: scenarioSteps(seed),
@@ -195,7 +195,7 @@ describe('under another configuration', async () => {
     )
   })
 
-  test('a flood ends with what it has sent', bulk, async () => {
+  test('a flood ends with what it has sent', async () => {
     const result = await resultOf(
       history,
       dropping('BackupLate', { route: { group_interval: '2ms', repeat_interval: '1ms' } }),

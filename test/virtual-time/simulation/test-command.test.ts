@@ -1,5 +1,6 @@
 // `tocsin test`. Each file in cases/ has its expected output beside it, and may name flags in its first line. `vitest
 // -u` writes the outputs.
+// @module-tag bulk
 
 import { globSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,5 @@
 // A test that is wrong fails: whatever in it would be skipped, be ignored or never match is reported with its line.
+// @module-tag bulk
 
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'

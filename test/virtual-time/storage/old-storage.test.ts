@@ -1,5 +1,6 @@
 // A data directory that an earlier version wrote opens without loss and without an alarm. The rows are copies of what
 // that version wrote.
+// @module-tag bulk
 
 import { chmodSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

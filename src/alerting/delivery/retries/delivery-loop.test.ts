@@ -17,6 +17,7 @@ import {
 } from '../../../../test/support/delivery-examples.ts'
 import { ManualClock, settle } from '../../../../test/support/manual-clock.ts'
 import { plainDelivery } from '../../../../test/support/plain-delivery.ts'
+import { takeReportedBugs } from '../../../../test/support/reported-bugs.ts'
 import { faultyStorage } from '../../../../test/support/storage/faulty-storage.ts'
 import { memoryStorage } from '../../../../test/support/storage/memory-storage.ts'
 import type { SendResult } from '../../../integrations/contract.ts'
@@ -325,6 +326,7 @@ test('an integration that throws fails only this notification', async () => {
   })
   expect(await notify('1')).toBe(false)
   expect(failures).toMatchObject([{ reason: 'other' }])
+  expect(takeReportedBugs()).toMatchObject([{ where: 'delivery' }])
   expect(await notify('1')).toBe(true)
 })
 

@@ -1,5 +1,5 @@
 import { MessageChannel } from 'node:worker_threads'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { BatchedPort } from './batched-port.ts'
 
 test('the messages of an iteration arrive in order, in batches of at most eight', async () => {
@@ -11,7 +11,7 @@ test('the messages of an iteration arrive in order, in batches of at most eight'
   const port = new BatchedPort<number, never>(port1, () => {})
   const sent = Array.from({ length: 19 }, (_, i) => i)
   for (const message of sent) port.send(message)
-  await vi.waitFor(() => expect(received).toEqual(sent))
+  await expect.poll(() => received).toEqual(sent)
   expect(sizes).toEqual([8, 8, 3])
   port.close()
 })
@@ -23,6 +23,6 @@ test('the listener runs outside of the loop in which Node.js delivers messages',
   port2.on('message', () => order.push('delivered'))
   port1.postMessage(['first'])
   port1.postMessage(['second'])
-  await vi.waitFor(() => expect(order).toEqual(['delivered', 'delivered', 'first', 'second']))
+  await expect.poll(() => order).toEqual(['delivered', 'delivered', 'first', 'second'])
   port1.close()
 })

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, describe, expect, test } from 'vitest'
+import { bulk } from '../../../../test/support/bulk.ts'
 import { scratchDirectory } from '../../../../test/support/scratch-directory.ts'
 import { type DnsServer, startDnsServer } from '../../../../test/support/servers/dns-server.ts'
 import { SystemClock } from '../../event-loop/clock.ts'
@@ -75,7 +76,7 @@ describe('HostResolver', () => {
     expect(await Promise.race([...dead, destinationsOf('live.example.org')])).toEqual(['192.0.2.1'])
   })
 
-  test('says so if the DNS server does not answer', async () => {
+  test('says so if the DNS server does not answer', bulk, async () => {
     const { resolver } = await resolverWith({ 'dead.example.org': 'silent' })
     await expect(resolver.resolve('dead.example.org')).rejects.toMatchObject({ code: 'ETIMEDOUT' })
   })

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { bulk } from '../../../../test/support/bulk.ts'
 import type { YamlNode } from './yaml-node.ts'
 import { readYaml, readYamlChunked } from './yaml-reader.ts'
 
@@ -90,7 +91,7 @@ test('an anchor can contain an alias of itself', () => {
   expect(alias?.kind === 'alias' && alias.target === list).toBe(true)
 })
 
-test('a file with errors on many lines is refused', () => {
+test('a file with errors on many lines is refused', bulk, () => {
   const text = `a:\n  b: [\n${'c,\n'.repeat(20_000)}`
   expect(readYaml(text).problems.length).toBeGreaterThan(0)
 })

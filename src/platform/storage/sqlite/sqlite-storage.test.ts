@@ -122,8 +122,8 @@ describe('a directory that cannot be opened', () => {
   it.each([
     { what: 'a file', path: () => directory.file('file'), reason: /EEXIST/ },
     { what: 'below a file', path: () => directory.file('file/data'), reason: /ENOTDIR/ },
-    // Node's own recursive mkdir never returns there.
-    { what: 'in /proc', path: () => '/proc/1/data', reason: /ENOENT|EROFS/ },
+    // Node's own recursive mkdir never returns there. macOS has no /proc, and does not allow creating it.
+    { what: 'in /proc', path: () => '/proc/1/data', reason: /ENOENT|EROFS|EACCES|EPERM/ },
   ])('$what fails at once, and says what to do', async ({ path, reason }) => {
     writeFileSync(directory.file('file'), 'a file where a directory should be')
     const opened = directory.open({ directory: path() })

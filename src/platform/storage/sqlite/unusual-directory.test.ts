@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process'
 import { chmodSync, lstatSync, readdirSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import Database from 'better-sqlite3'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test } from 'vitest'
 import { startProcess } from '../../../../test/support/processes/child-process.ts'
 import { becomeOrdinaryUser } from '../../../../test/support/processes/ordinary-user.ts'
 import { type Note, NoteDirectory, note } from '../../../../test/support/storage/note-directory.ts'
@@ -154,7 +154,7 @@ test('a file that grows while it is read, because another program appends to it'
   const file = directory.file('silences.db')
   const script = `for i in $(seq 3000); do printf %4096s x >> ${file}; done`
   await using writer = startProcess(['sh', '-c', script])
-  await vi.waitFor(() => expect(statSync(file).size).toBeGreaterThan(100_000))
+  await expect.poll(() => statSync(file).size).toBeGreaterThan(100_000)
   expect(await directory.all()).toEqual([note('a')])
   await directory.put(note('b'))
   await writer.exited
@@ -163,7 +163,7 @@ test('a file that grows while it is read, because another program appends to it'
 })
 
 test('a disk without free inodes: writes fail with advice, and succeed once there are some', {
-  tags: ['root'],
+  tags: ['root', 'bulk'],
 }, async () => {
   const path = directory.file('disk')
   await using _ = await mountSmallDisk(path, { files: 3 })

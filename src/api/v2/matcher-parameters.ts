@@ -12,8 +12,8 @@ import type { MatcherTexts } from './parse-matcher-texts.ts'
 
 export type ParserDeps = Pick<ApiDeps, 'options' | 'parseMatcherTexts'>
 
-/** Each costs time for every alert. It equals the limit of a silence, whose preview is such a query. */
-const maxFilters = 1000
+/** Each costs time for every alert. */
+const maxFilters = 10_000
 
 /** The parameters by which lists of alerts are filtered. */
 export const alertParameters = {

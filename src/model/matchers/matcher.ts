@@ -4,8 +4,9 @@ import { compareUtf8 } from '../../formats/go/text/compare-utf8.ts'
 import { goQuote } from '../../formats/go/text/quote.ts'
 import type { LabelSet } from '../labels/label-set.ts'
 import { isReserved } from './matcher-characters.ts'
-import { isShortList, maxWork, Regexp, regexpSize } from './regexp.ts'
+import { maxWork, Regexp, regexpSize } from './regexp.ts'
 import { literalAlternatives } from './regexp-fast-path.ts'
+import { splitList } from './regexp-list.ts'
 
 export type MatchType = '=' | '!=' | '=~' | '!~'
 
@@ -136,7 +137,7 @@ class LazyPattern implements Pattern {
   readonly #source: string
   /** Undefined before the first match. Null if the source is invalid. */
   #regexp: Regexp | null | undefined
-  #isShortList: boolean | undefined
+  #isList: boolean | undefined
 
   constructor(source: string) {
     this.#source = source
@@ -147,8 +148,9 @@ class LazyPattern implements Pattern {
   }
 
   matchesQuickly(text: string): boolean | undefined {
-    this.#isShortList ??= isShortList(this.#source)
-    return this.#isShortList ? this.#compiled()?.matchesQuickly(text) : undefined
+    // The main thread may parse a list of hosts, whatever its `regexpSize`.
+    this.#isList ??= splitList(this.#source) !== undefined
+    return this.#isList ? this.#compiled()?.matchesQuickly(text) : undefined
   }
 
   #compiled(): Regexp | null {

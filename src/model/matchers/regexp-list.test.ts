@@ -110,3 +110,10 @@ test('of 500 lists of five hosts, an alert is tested against a fraction', () => 
     expect(index.candidates(instance(host)).length).toBeLessThan(100)
   }
 })
+
+test.each(['(LIST):9100', '.*(LIST).*'])('500 and 2,000 hosts in %s need no worker thread', (shape) => {
+  for (const count of [500, 2000]) {
+    const matcher = Matcher.lazy('=~', 'instance', shape.replace('LIST', hosts(count).join('|')))
+    expect([count - 1, count].map((index) => tryMatchAll([matcher], instance(index)))).toEqual([true, false])
+  }
+})

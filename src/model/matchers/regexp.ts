@@ -64,14 +64,9 @@ export class Regexp {
  */
 export function regexpSize(source: string): number {
   if (fastTest(source) !== undefined) return 0
-  if (source.length > maxExaminedLength) return source.length
   const list = splitList(source)
-  return list?.isAnchored ? sizeOfList(list) : estimateSize(source)
-}
-
-/** Whether the pattern is a list of hosts that the main thread may parse, whatever its `regexpSize`. */
-export function isShortList(source: string): boolean {
-  return source.length <= maxExaminedLength && splitList(source) !== undefined
+  if (list?.isAnchored) return sizeOfList(list)
+  return source.length > maxEstimatedLength ? source.length : estimateSize(source)
 }
 
 /** To compare so many characters of names takes no longer than one instruction of the engine for a short text. */
@@ -84,8 +79,8 @@ function sizeOfList({ groups }: RegexpList): number {
   return size
 }
 
-/** A pattern that is longer than this is not examined. Its length serves as its size, which is large in any case. */
-const maxExaminedLength = 10_000
+/** The length of a longer pattern serves as its size, which is large in any case. */
+const maxEstimatedLength = 10_000
 
 /**
  * The largest total size of the regular expressions in a request. Compiling expressions of this size takes up to 200 MB

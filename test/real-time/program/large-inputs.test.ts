@@ -48,6 +48,17 @@ test('a silence with too many matchers is refused', async () => {
   expect([response.status, await response.text()]).toEqual([400, expect.stringContaining('at most 1000 matchers')])
 })
 
+test.each([
+  [1500, 200],
+  [10_000, 200],
+  [10_001, 400],
+])('a query with %i filters gets %i', async (length, status) => {
+  await using server = await serve()
+  await server.post('/api/v2/alerts', [ordinary])
+  const filters = Array.from({ length }, (_, n) => `filter=instance!=h${n}`)
+  expect((await fetch(`${server.url}/api/v2/alerts?${filters.join('&')}`)).status).toBe(status)
+})
+
 async function check(routes: readonly object[], more: object = {}): Promise<void> {
   await using scratch = await scratchDirectory()
   const receivers = ['a', 'b'].map((name) => ({ name, webhook_configs: [{ url: 'http://127.0.0.1:1' }] }))

@@ -11,6 +11,7 @@ import { explainFromHistory } from './explain-from-history.ts'
 import { missedInhibitionText, refusedPartsSummary } from './explanation-text.ts'
 import { hypotheticalOutcomes, type LiveContext, laterOutcomes, presentOutcomes } from './live-outcomes.ts'
 import { mergeEnded, mergeFiring } from './merge-outcomes.ts'
+import { describeMissedSilences } from './missed-silences.ts'
 import { defined } from './outcome.ts'
 import { wireGroup, wireTrace } from './wire-explanation.ts'
 
@@ -26,6 +27,7 @@ export async function explainLive(
   const { labels, at } = subject
   await deps.computeSlowMatches([labels])
   await silences.computeSlowMatches([labels])
+  const missedSilences = await describeMissedSilences(deps, subject)
   const explained = deps.explain(labels, at)
   const { loaded: config, parts = [] } = deps.operation()
   const alert = alerts.get(labels.fingerprint)
@@ -44,7 +46,10 @@ export async function explainLive(
       {
         sentences: endedAt
           ? []
-          : [...new Set(explained.missedInhibitions.map((each) => missedInhibitionText(labels, each)))],
+          : [
+              ...new Set(explained.missedInhibitions.map((each) => missedInhibitionText(labels, each))),
+              ...missedSilences,
+            ],
       },
       { sentences: refusedPartsSummary(labels, parts) },
     ],

@@ -7,6 +7,7 @@ const known = new Map([
   ['pod', ['checkout-7d9f8']],
   ['instance', ['db-1:9100', 'db-10:9100', 'db-2:9100', 'db-2:9187']],
   ['node', ['web-1']],
+  ['address', ['10.0.12.5', '110.0.1.5']],
 ])
 
 test.each([
@@ -37,6 +38,10 @@ test.each([
   ['instance="db-3:9100"', undefined],
   ['node="web-2"', undefined],
   ['node!="web-1"', undefined],
+  ['address="10.0.1.*"', 'address=~"10\\\\.0\\\\.1\\\\..*"'],
+  ['address=~"10.0.1.*"', 'address=~"10\\\\.0\\\\.1\\\\..*"'],
+  ['address=~"10\\\\.0\\\\.1\\\\..*"', undefined],
+  ['instance=~"db-1"', 'instance=~"db-1:.*"'],
   ['customer="acme"', undefined],
 ])('%s', (typed, meant) => {
   expect(correctMatcher(parseMatcher(typed, 'fallback'), known)?.toString()).toBe(meant)

@@ -37,6 +37,10 @@ export function correctMatcher(matcher: Matcher, known: KnownLabels): Matcher | 
  * cmp-22 but not cmp-21, so it is corrected only if the wildcard matches more of the label's known values.
  */
 export function wildcardFor({ type, name, value }: Matcher, known: () => readonly string[]): Matcher | undefined {
+  const wildcardType = type.startsWith('!') ? '!~' : '=~'
+  // As a pattern, the subnet `10.0.1.*` would also match 10.0.12.5.
+  if (/^(?:\d+\.){1,3}\*[\d.*]*(?::[\d*]+)?$/.test(value) && (value.split('.').length > 2 || known().some(isAddress)))
+    return new Matcher(wildcardType, name, wildcardMatcher(name, value).value)
   const source = withWildcards(value)
   if (source === value) return undefined
   const wildcard = type.endsWith('~') ? tryMatcher('=~', name, source) : wildcardMatcher(name, value)
@@ -45,12 +49,16 @@ export function wildcardFor({ type, name, value }: Matcher, known: () => readonl
   const isMeant = typed
     ? known().some((each) => wildcard.matches(each) && !typed.matches(each))
     : !known().includes(value)
-  return isMeant ? new Matcher(type.startsWith('!') ? '!~' : '=~', name, wildcard.value) : undefined
+  return isMeant ? new Matcher(wildcardType, name, wildcard.value) : undefined
 }
 
 /** Returns the matcher for a text in which only `*` is special. */
 export function wildcardMatcher(name: string, text: string): Matcher {
   return new Matcher('=~', name, text.split('*').map(quoteMeta).join('.*'))
+}
+
+function isAddress(value: string): boolean {
+  return /^(?:\d+\.){3}\d/.test(value)
 }
 
 /** A star after a dot, a class, a group or an escape is that of a regular expression. */
@@ -66,11 +74,13 @@ function correctWhole(matcher: Matcher, known: KnownLabels): Matcher | undefined
   const matching = (guess: Matcher | undefined) => (values.some((each) => guess?.matches(each)) ? guess : undefined)
   const renamed = matching(tryMatcher(type, name, value))
   if (renamed !== undefined || type.startsWith('!')) return renamed
+  // A host with an optional port, or a subnet, is complete. It only has no alerts yet.
+  if (type === '=~' && /\)\?$|\\\.\.\*/.test(value)) return undefined
   const pattern = (source: string) => matching(tryMatcher('=~', name, source))
   const near = nearValues(value, values)
   const whole = value.includes('|') ? `(${value})` : value
-  // For a list of addresses, `10.0.0.1.*` would also match 10.0.0.19.
-  const withPorts = whole === value ? undefined : pattern(`${whole}:.*`)
+  // After a number, `.*` would make db-1 match db-12.
+  const rest = /\d(?:\||$)/.test(value) ? '([^0-9].*)?' : '.*'
   return (
     pattern(withWildcards(value)) ??
     (type === '=' && near.length > 0 && near.length <= maxListedValues
@@ -79,7 +89,7 @@ function correctWhole(matcher: Matcher, known: KnownLabels): Matcher | undefined
     (type === '=' && near.length === 0 ? (inOtherLabel(matcher, known) ?? withPort(matcher, values)) : undefined) ??
     (type === '=' && /\d$/.test(value) && near.length === 0
       ? undefined
-      : (withPorts ?? pattern(`${whole}.*`) ?? pattern(`.*${whole}.*`)))
+      : (pattern(`${whole}:.*`) ?? pattern(whole + rest) ?? pattern(`.*${whole}${rest}`)))
   )
 }
 

@@ -44,3 +44,24 @@ test('a silence that has not begun is marked, and its deletion is confirmed', as
   expect((await run('silence list')).stderr).toMatch(new RegExp(`^${id} is not active yet: it starts at .*\n$`))
   expect((await run(`silence delete ${id}`)).stderr).toBe(`${id} has ended.\n`)
 })
+
+test('a silence without the port gets a hint although its id is captured, and explain names it', async () => {
+  const copied = { alertname: 'Full', job: 'node', team: 'db' }
+  const alerts = ['db-1:9100', 'db-12:9100'].map((instance) => ({ labels: { ...copied, instance } }))
+  await router.post('/api/v2/alerts', alerts)
+  const add = ['silence', 'add', 'instance=db-1', '-c', 'deploy', `--alertmanager.url=${router.url}`]
+  const { stdout, stderr } = await runCommand(add, undefined, { isTerminal: true, isCaptured: true })
+  expect(stdout).toMatch(/^[\da-f-]{36}\n$/)
+  expect.soft(stderr).toContain('Did you mean instance="db-1:9100"?')
+
+  const explain = async (host: string) =>
+    (await run(`explain instance=${host}:9100`, false)).stdout.replace(/\s+/g, ' ')
+  expect(await explain('db-1')).toContain(
+    `The silence ${stdout.trim()} does not match this alert because of instance="db-1": instance is "db-1:9100" here.`,
+  )
+  expect(await explain('db-12')).not.toContain('does not match this alert')
+  await run('silence add Full job=old team=db instance=db-12:9100 -c work')
+  expect(await explain('db-12')).toContain('because of job="old"')
+  await run('silence add instance=db-1:9100 -c work')
+  expect(await explain('db-1')).not.toContain('does not match this alert')
+})

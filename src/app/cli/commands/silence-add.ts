@@ -7,7 +7,7 @@ import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { jsonLine } from '../output/output-format.ts'
-import { isTerminal, printNote } from '../output/terminal.ts'
+import { isTerminal } from '../output/terminal.ts'
 import {
   matcherMode,
   readMatcher,
@@ -60,9 +60,10 @@ export const silenceAdd = defineCommand({
       key: 'silenceID',
     })
     io.stdout(asksForJson ? jsonLine({ silenceID }) : `${silenceID}\n`)
-    // The silence exists, whatever becomes of this question.
-    if (isTerminal(io, 'stdout'))
-      printNote(io, await describeEffect(api, matchers).catch(() => 'The silence is saved.'))
+    // The silence exists, whatever becomes of this question. With `ID=$(tocsin silence add …)`, a person still reads
+    // stderr.
+    if (isTerminal(io, 'stderr'))
+      io.stderr(`${await describeEffect(api, matchers).catch(() => 'The silence is saved.')}\n`)
     return 0
   },
 })

@@ -76,3 +76,44 @@ test('the options of a silence become annotations', async () => {
     .poll(() => fixture.router.get('/api/v2/silences?filter=alertname="Lag"'))
     .toMatchObject([{ annotations: { tocsin_expire_when_idle: '15m', tocsin_renotify: 'true' } }])
 })
+
+test('the line, the form and Expire say that a silence repeats', async () => {
+  await fixture.router.post(schedulesPath, { ...backup, cron: '0 22 * * SAT', timeZone: 'UTC', createdBy: 'weekly' })
+  await using opened = await fixture.open('/silences?creator=weekly')
+  const { page } = opened
+  await page.getByText('Repeats Sat at 22:00 (UTC)').first().waitFor()
+  await page
+    .getByRole('link', { name: /^Edit / })
+    .first()
+    .click()
+  await page.getByText(/only to this one time.*Sat at 22:00/).waitFor()
+  await page.goBack()
+  await page
+    .getByRole('button', { name: /^Expire / })
+    .first()
+    .click()
+  await page.getByText('The next one is still planned').waitFor()
+  await page.getByRole('link', { name: 'Edit schedule' }).click()
+  await page.getByRole('button', { name: 'Save schedule' }).waitFor()
+})
+
+test('the draft of a silence outlasts Repeat and Back, but not the saved schedule', async () => {
+  await using opened = await fixture.open('/silences/new')
+  const { page } = opened
+  await page.getByRole('combobox', { name: 'Matchers' }).fill('team=web')
+  await page.getByLabel('Comment').fill('Release')
+  const repeat = async () => {
+    await page.getByRole('link', { name: 'Repeat…' }).click()
+    await page.getByRole('heading', { name: 'New schedule' }).waitFor()
+  }
+  await repeat()
+  await page.goBack()
+  await repeat()
+  expect(await page.getByLabel('Comment').inputValue()).toBe('Release')
+  await page.getByLabel('Creator').fill('web-team')
+  await page.getByRole('button', { name: 'Save schedule' }).click()
+  await page.getByRole('heading', { name: 'Schedules' }).waitFor()
+  await page.goto(`${fixture.router.url}/#/silences/new`)
+  await page.getByText('Enter a matcher to see').waitFor()
+  expect(await page.getByLabel('Comment').inputValue()).toBe('')
+})

@@ -2,9 +2,10 @@
 // A silence that is made on the page covers what the person meant, and the list shows what it covers.
 // @module-tag browser
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { WireSilence } from '../../src/api/v2/schema.ts'
+import type { WireAlert, WireSilence } from '../../src/api/v2/schema.ts'
 import { type PageFixture, pageFixture } from '../support/page-fixture.ts'
 
 let fixture: PageFixture
@@ -53,13 +54,67 @@ test('the silence of a filter also covers an alert that is inhibited', async () 
   expect(await save(opened.page, 'the host')).toEqual(['instance'])
 })
 
-test("the silence of a pod has neither its uid nor the exporter's address", async () => {
-  await using opened = await fixture.open('/alerts?filter={pod="cart-0"}')
+/** Fires alerts, and returns for each whether it is silenced. */
+async function areSilenced(...sets: readonly Record<string, string>[]): Promise<readonly boolean[]> {
+  await fixture.fire(...sets.map((labels) => ({ labels })))
+  const all = (await fixture.router.get('/api/v2/alerts')) as readonly WireAlert[]
+  return sets.map((set) =>
+    all.some(({ labels, status }) => isDeepStrictEqual(labels, set) && status.silencedBy.length > 0),
+  )
+}
+
+test.each<[Record<string, string>, object]>([
+  [{ alertname: 'TargetDown', job: 'node-exporter', namespace: 'monitoring' }, { job: 'grafana' }],
+  [{ alertname: 'GuestStopped', id: 'qemu/104', instance: 'pve-1' }, { id: 'qemu/105' }],
+])('the silence from the row of %j does not cover %j', async (labels, other) => {
+  await fixture.fire({ labels })
+  await using opened = await fixture.open(`/alerts?filter={alertname="${labels.alertname}"}`)
   await opened.page.getByRole('link', { name: 'Silence', exact: true }).click()
-  await opened.page.getByRole('button', { name: /^Silence 1 alert/ }).waitFor()
-  const names = await save(opened.page, 'the pod')
-  expect(names).toEqual(expect.arrayContaining(['alertname', 'namespace', 'pod']))
-  expect(names.filter((name) => ['uid', 'instance'].includes(name))).toEqual([])
+  await save(opened.page, labels.alertname)
+  expect(await areSilenced(labels, { ...labels, ...other })).toEqual([true, false])
+})
+
+test('when the pod becomes a pattern, the preview offers to remove the uid', async () => {
+  await using opened = await fixture.open('/alerts?filter={pod="cart-0"}')
+  const { page } = opened
+  await page.getByRole('link', { name: 'Silence', exact: true }).click()
+  await page.getByRole('button', { name: /^Silence 1 alert/ }).waitFor()
+  await page.getByRole('button', { name: 'pod="cart-0"', exact: true }).click()
+  await page.getByLabel('Edit pod=').fill('pod=~cart-.*')
+  await page.keyboard.press('Enter')
+  await page.getByText('4 similar alerts are not silenced because of uid="u0".').waitFor()
+  await page.getByRole('button', { name: 'Remove uid', exact: true }).click()
+  await page.getByRole('button', { name: /^Silence 5 alerts/ }).waitFor()
+})
+
+test("a group's silence covers the pod that replaces one of its pods, and the form says so", async () => {
+  await using opened = await fixture.open('/alerts?filter={alertname="CrashLooping"}')
+  await opened.page.getByRole('link', { name: 'Silence 5', exact: true }).click()
+  await opened.page.getByText('later alerts that match, even with another pod').waitFor()
+  await save(opened.page, 'the group')
+  const next = { alertname: 'CrashLooping', namespace: 'shop', pod: 'cart-9', uid: 'u9' }
+  expect(await areSilenced(next, { ...next, namespace: 'bank' })).toEqual([true, false])
+})
+
+test('the form asks for the label of a host without alerts', async () => {
+  await using opened = await fixture.open('/silences/new')
+  const { page } = opened
+  await page.getByRole('combobox', { name: 'Matchers' }).fill('db-7.corp.example:9100')
+  await page.keyboard.press('Enter')
+  await page.getByText('Which label has the value').waitFor()
+  await page.getByRole('button', { name: 'instance="db-7.corp.example:9100"' }).click()
+  expect(await save(page, 'a healthy host')).toEqual(['instance'])
+})
+
+test('after a search for a host, one click covers all of its alerts and keeps the filter', async () => {
+  const on = (instance: string, alertname = 'Rebooted', env = 'prod') => ({ alertname, instance, env })
+  await areSilenced(on('win-1.corp:9182', 'Cpu'), on('win-12.corp:9182', 'Cpu'))
+  await using opened = await fixture.open('/alerts?search=win-1&filter={env="prod"}')
+  await opened.page.getByRole('link', { name: 'Silence these 2' }).click()
+  await opened.page.getByRole('button', { name: 'All alerts of the instance win-1' }).click()
+  await save(opened.page, 'a reboot')
+  const later = [on('win-1.corp:4000'), on('win-1'), on('win-12.corp:9182'), on('win-1', 'Rebooted', 'test')]
+  expect(await areSilenced(...later)).toEqual([true, true, false, false])
 })
 
 test('the preview has a line for each name, which opens to all of its alerts', async () => {

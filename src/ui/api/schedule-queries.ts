@@ -2,6 +2,7 @@
 
 import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query'
 import type {
+  WireOccurrence,
   WireOccurrences,
   WirePeriod,
   WirePostableSchedule,
@@ -12,7 +13,7 @@ import type {
 import { type Instant, minute } from '../../model/time/instant.ts'
 import { useServices } from '../services.tsx'
 import { useDebounced } from '../use-debounced.ts'
-import type { RequestOptions } from './client.ts'
+import type { ApiClient, RequestOptions } from './client.ts'
 import type { QueryName } from './query-names.ts'
 
 const root = 'api/tocsin/v1/schedules'
@@ -20,6 +21,18 @@ const root = 'api/tocsin/v1/schedules'
 /** All schedules. */
 export function useSchedules() {
   return useScheduleResource<readonly WireSchedule[]>(root)
+}
+
+/** Returns the next occurrence of these schedules that will silence. Undefined if there is none, or it is unknown. */
+export async function fetchNextOccurrence(
+  client: ApiClient,
+  ids: readonly string[],
+): Promise<WireOccurrence | undefined> {
+  const schedules = ids.length === 0 ? [] : await client.request<readonly WireSchedule[]>(root).catch(() => [])
+  return schedules
+    .flatMap(({ id, next }) => (ids.includes(id) ? next : []))
+    .sort((one, other) => Date.parse(one.startsAt) - Date.parse(other.startsAt))
+    .find(({ state }) => state === 'planned' || state === 'pending')
 }
 
 /** The occurrences of all schedules in a period. */

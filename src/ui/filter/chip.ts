@@ -68,6 +68,20 @@ export function parseTyped(typed: string, vocabulary: LabelVocabulary): readonly
   return read.ok ? read.chips : [{ text, error: read.error, position: read.position }]
 }
 
+/**
+ * Like `parseTyped`, for a silence. An unknown word becomes the name of an alert only if it is written like `DiskFull`.
+ * A silence for `alertname="db-7"` would look right, and match nothing.
+ */
+export function parseTypedStrictly(typed: string, vocabulary: LabelVocabulary): readonly Chip[] {
+  return parseTyped(typed, vocabulary).map((chip) => {
+    const { name, type, value = '' } = chip.matcher ?? {}
+    const isGuessed = name === 'alertname' && type === '=' && !/alertname|\{/.test(typed)
+    if (!isGuessed || vocabulary.counts(name).has(value) || /^[A-Z](?=.*[a-z])(?=.*[A-Z])[A-Za-z]+$/.test(value))
+      return chip
+    return { text: value, error: t`The label is missing.`, position: undefined }
+  })
+}
+
 /** Whether typed text is neither matchers, nor labels as programs print them, nor the name of an alert. */
 export function isSearch(typed: string, vocabulary: LabelVocabulary): boolean {
   const text = typed.trim()

@@ -32,6 +32,11 @@ export function toPostableSilence(silence: WireSilence): WirePostableSilence {
   return { id, matchers, startsAt, endsAt, createdBy, comment, annotations }
 }
 
+/** Returns the id of the schedule that has created a silence, if one has. */
+export function scheduleIdOf({ annotations }: Pick<WireSilence, 'annotations'>): string | undefined {
+  return annotations?.[silenceAnnotations.schedule]
+}
+
 /** Returns the annotations without those that link a silence to its schedule, which the server maintains. */
 export function ownAnnotations({
   annotations = {},

@@ -5,7 +5,7 @@
 import { t } from '@lingui/core/macro'
 import { type ReactNode, type Ref, useImperativeHandle, useRef, useState } from 'react'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
-import { addChip, addValue, type Chip, matchersOf } from '../../filter/chip.ts'
+import { addChip, addValue, type Chip, matchersOf, parseTyped } from '../../filter/chip.ts'
 import { sortedMatchers } from '../../filter/matchers-for-labels.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { moreText } from '../../i18n/terms.ts'
@@ -29,6 +29,8 @@ interface FilterBarProps {
   readonly addsOnBlur?: boolean
   /** Whether the chips are the labels of one alert. Otherwise a second value of a label joins the first. */
   readonly isOneAlert?: boolean
+  /** Turns typed text into chips. By default, `parseTyped` does. */
+  readonly parse?: typeof parseTyped
   /** Called with the text of the input while the user types. */
   readonly onType?: (text: string) => void
   /** How many alerts each matcher matches. Its chip shows the number. */
@@ -71,6 +73,7 @@ export function FilterBar(props: FilterBarProps) {
   const rank = ({ name }: Matcher): number => (leading.includes(name) ? leading.indexOf(name) : leading.length)
   const ranked = sortedMatchers(matchersOf(chips)).toSorted((one, other) => rank(one) - rank(other))
   const lesser = isUnfolded ? [] : ranked.slice(maxChips)
+  const parse = (text: string): readonly Chip[] => (props.parse ?? parseTyped)(text, vocabulary)
   const leave = (): void => input.current?.focus()
   const folded = chips.filter(({ matcher }) => matcher && lesser.includes(matcher) && counts?.get(matcher) !== 0)
   return (
@@ -81,7 +84,7 @@ export function FilterBar(props: FilterBarProps) {
             <FilterChip
               key={chip.text}
               chip={chip}
-              vocabulary={vocabulary}
+              parse={parse}
               count={chip.matcher && counts?.get(chip.matcher)}
               onLeave={leave}
               onReplace={(replacement) => {
@@ -99,6 +102,7 @@ export function FilterBar(props: FilterBarProps) {
       {search?.text && <SearchChip {...search} onLeave={leave} />}
       <MatcherInput
         inputRef={input}
+        parse={parse}
         vocabulary={vocabulary}
         label={label}
         placeholder={placeholder}

@@ -4,8 +4,7 @@
 import { t } from '@lingui/core/macro'
 import { type KeyboardEvent, useState } from 'react'
 import { matcherText } from '../../../model/matchers/typed-matchers.ts'
-import { type Chip, parseTyped } from '../../filter/chip.ts'
-import type { LabelVocabulary } from '../../filter/vocabulary.ts'
+import type { Chip } from '../../filter/chip.ts'
 import { formatNumber } from '../../i18n/formats.ts'
 import { alertCountText } from '../../i18n/terms.ts'
 import { whenCompilable } from '../../regexps/re2js-on-demand.ts'
@@ -15,14 +14,14 @@ interface FilterChipProps {
   readonly chip: Chip
   /** How many alerts it matches. Undefined shows no number. */
   readonly count: number | undefined
-  readonly vocabulary: LabelVocabulary
+  readonly parse: (text: string) => readonly Chip[]
   /** Called with the chips that replace this chip. An empty list removes it. */
   readonly onReplace: (replacement: readonly Chip[]) => void
   /** Moves the focus on, when a key has ended the editing. */
   readonly onLeave: () => void
 }
 
-export function FilterChip({ chip, count, vocabulary, onReplace, onLeave }: FilterChipProps) {
+export function FilterChip({ chip, count, parse, onReplace, onLeave }: FilterChipProps) {
   const [isEditing, setEditing] = useState(false)
   if (isEditing) {
     return (
@@ -31,7 +30,7 @@ export function FilterChip({ chip, count, vocabulary, onReplace, onLeave }: Filt
         onLeave={onLeave}
         onDone={(text) => {
           setEditing(false)
-          if (text !== chip.text) whenCompilable(text, (compilable) => onReplace(parseTyped(compilable, vocabulary)))
+          if (text !== chip.text) whenCompilable(text, (compilable) => onReplace(parse(compilable)))
         }}
       />
     )

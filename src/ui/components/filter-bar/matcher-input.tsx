@@ -2,7 +2,7 @@
 // complete. It loads with the page, so it does without React Aria's combobox, which would delay the first alerts.
 
 import { type ClipboardEvent, type KeyboardEvent, type Ref, useId, useMemo, useState } from 'react'
-import { type Chip, isSearch, parseTyped } from '../../filter/chip.ts'
+import { type Chip, isSearch } from '../../filter/chip.ts'
 import { type Suggestion, suggest } from '../../filter/completion.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { formatNumber } from '../../i18n/formats.ts'
@@ -11,6 +11,7 @@ import classes from './matcher-input.module.css'
 
 interface MatcherInputProps {
   readonly vocabulary: LabelVocabulary
+  readonly parse: (text: string) => readonly Chip[]
   readonly label: string
   readonly placeholder: string
   readonly addsOnBlur: boolean
@@ -23,7 +24,7 @@ interface MatcherInputProps {
 }
 
 export function MatcherInput(props: MatcherInputProps) {
-  const { vocabulary, label, placeholder, addsOnBlur, inputRef, onAdd, onTakeBackLast } = props
+  const { vocabulary, parse, label, placeholder, addsOnBlur, inputRef, onAdd, onTakeBackLast } = props
   const id = useId()
   const [text, setText] = useState('')
   // The list closes after a matcher is added, because it would hide the alerts that the matcher has found.
@@ -50,7 +51,7 @@ export function MatcherInput(props: MatcherInputProps) {
     if (props.onSearch !== undefined && isSearch(written, vocabulary)) {
       props.onSearch(written.trim())
       clear()
-    } else whenCompilable(written, (compilable) => add(parseTyped(compilable, vocabulary)))
+    } else whenCompilable(written, (compilable) => add(parse(compilable)))
   }
   const accept = ({ isComplete, text }: Suggestion): void => (isComplete ? addText(text) : edit(text))
 
@@ -60,7 +61,7 @@ export function MatcherInput(props: MatcherInputProps) {
     if (text !== '' || pasted === '') return
     event.preventDefault()
     whenCompilable(pasted, (compilable) => {
-      const chips = parseTyped(compilable, vocabulary)
+      const chips = parse(compilable)
       // A word alone may be a part of a value, which the suggestions complete.
       if (!/[=~]|: |":|^map\[/.test(compilable) || chips.some(({ matcher }) => matcher === undefined)) edit(compilable)
       else add(chips)

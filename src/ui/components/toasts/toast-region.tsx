@@ -8,7 +8,7 @@ import {
   UNSTABLE_ToastRegion,
 } from 'react-aria-components'
 import { useServices } from '../../services.tsx'
-import { Button } from '../button/button.tsx'
+import { Button, buttonClass } from '../button/button.tsx'
 import classes from './toast-region.module.css'
 
 export function ToastRegion() {
@@ -16,10 +16,15 @@ export function ToastRegion() {
   return (
     <UNSTABLE_ToastRegion queue={queue} aria-label={t`Messages`} className={classes.region ?? ''}>
       {({ toast }) => {
-        const { text, isFailure, action } = toast.content
+        const { text, isFailure, action, link } = toast.content
         return (
           <Toast toast={toast} aria-label={text} className={classes.toast ?? ''} data-failure={isFailure}>
             <ToastContent className={classes.text}>{text}</ToastContent>
+            {link !== undefined && (
+              <a className={buttonClass('text')} href={link.href}>
+                {link.label}
+              </a>
+            )}
             {action !== undefined && (
               <Button
                 variant="text"

@@ -6,7 +6,13 @@ import type { Duration } from '../../../model/time/instant.ts'
 export interface ToastContent {
   readonly text: string
   readonly isFailure: boolean
-  readonly action?: ToastAction
+  readonly action?: ToastAction | undefined
+  readonly link?: ToastLink | undefined
+}
+
+export interface ToastLink {
+  readonly label: string
+  readonly href: string
 }
 
 export interface ToastAction {
@@ -21,9 +27,8 @@ export class Toasts {
   readonly queue = new ToastQueue<ToastContent>({ maxVisibleToasts: 3 })
 
   /** Reports a success. The message disappears by itself. */
-  done(text: string, action?: ToastAction): void {
-    const content = { text, isFailure: false, ...(action === undefined ? {} : { action }) }
-    this.queue.add(content, { timeout: visibleFor })
+  done(text: string, action?: ToastAction, link?: ToastLink): void {
+    this.queue.add({ text, isFailure: false, action, link }, { timeout: visibleFor })
   }
 
   /** Reports a failure. The message stays until the user closes it. */

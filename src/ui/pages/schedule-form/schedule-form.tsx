@@ -13,7 +13,7 @@ import { hasSameMatchers } from '../../silences/wire-silence.ts'
 import { postableFromDraft, type SilenceDraft } from '../silence-form/draft.ts'
 import { DraftForm } from '../silence-form/draft-form.tsx'
 import { useDraft } from '../silence-form/use-draft.ts'
-import { useStoredEdits } from '../silence-form/use-stored-edits.ts'
+import { discardStoredEdits, useStoredEdits } from '../silence-form/use-stored-edits.ts'
 import { OccurrencePreview } from './occurrence-preview.tsx'
 import { type RecurrenceDraft, RecurrenceFields, recurrenceDraftOf, recurrenceOf } from './recurrence-fields.tsx'
 
@@ -22,9 +22,11 @@ interface ScheduleFormProps {
   readonly id: string
   readonly initialSilence: SilenceDraft
   readonly initialRecurrence: WireRecurrence
+  /** The name of the stored draft in which the user has clicked Repeat. It is kept for Back, until this is saved. */
+  readonly silenceDraft?: string | undefined
 }
 
-export function ScheduleForm({ id, initialSilence, initialRecurrence }: ScheduleFormProps) {
+export function ScheduleForm({ id, initialSilence, initialRecurrence, silenceDraft }: ScheduleFormProps) {
   const { toasts } = useServices()
   const navigate = useNavigate()
   const { save } = useScheduleChanges()
@@ -57,6 +59,7 @@ export function ScheduleForm({ id, initialSilence, initialRecurrence }: Schedule
     const { matchers, createdBy, comment, annotations = {} } = silence
     change({ unconfirmed: [...draft.unconfirmed, silence] })
     await save({ id: id || (await findCreated(draft)), matchers, createdBy, comment, annotations, ...recurrence })
+    if (silenceDraft !== undefined) discardStoredEdits(silenceDraft)
     toasts.done(t`Schedule saved`)
     leave()
     return undefined

@@ -20,6 +20,7 @@ export function NewSchedulePage() {
       <PageTitle>{t`New schedule`}</PageTitle>
       <ScheduleForm
         id=""
+        silenceDraft={params.draft?.[0]}
         initialSilence={draftFromUrl(params, settings.creator.value)}
         initialRecurrence={{ duration: '2h', timeZone }}
       />

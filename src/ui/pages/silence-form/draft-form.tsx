@@ -16,7 +16,7 @@ import { RoleNotice } from '../../identity/role-notice.tsx'
 import { useIdentity, useMaySilence } from '../../identity/use-identity.ts'
 import { useServices } from '../../services.tsx'
 import { useMediaQuery } from '../../use-media-query.ts'
-import { chipSetsOf, type DraftErrors, type SilenceDraft } from './draft.ts'
+import { chipSetsOf, type DraftErrors, replaceChips, type SilenceDraft } from './draft.ts'
 import classes from './draft-form.module.css'
 import { DescriptionFields } from './fields/description-fields.tsx'
 import { MatchersField } from './matchers-field.tsx'
@@ -126,7 +126,14 @@ export function DraftForm({ draftState, buttonText, onSave, onCancel, renderTime
           </div>
           <div className={classes.preview}>
             {abovePreview}
-            <PreviewPanel warning={isNarrow ? undefined : warning} preview={preview} past={draftState.past} />
+            <PreviewPanel
+              warning={isNarrow ? undefined : warning}
+              preview={preview}
+              past={draftState.past}
+              onRemove={(removed) =>
+                change(replaceChips(draft, (chip) => (removed.some((each) => each === chip.matcher) ? [] : [chip])))
+              }
+            />
           </div>
         </div>
         <div className={classes.footer} data-submit-bar>

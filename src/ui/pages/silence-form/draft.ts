@@ -11,6 +11,7 @@ import { type Chip, chipOf, matchersOf, parseFilters } from '../../filter/chip.t
 import type { TimeZone } from '../../settings/settings.ts'
 import { fromWireMatcher, matchesAbsent, ownAnnotations, toWireMatcher } from '../../silences/wire-silence.ts'
 import type { SearchParams } from '../../url-search.ts'
+import type { SearchOffer } from './choice/search-offers.ts'
 import { choiceFor, type DurationChoice, endTimeOf } from './duration-choice.ts'
 
 export interface Annotation {
@@ -26,6 +27,8 @@ export interface SilenceDraft {
   readonly variants: readonly (readonly Chip[])[]
   /** The fingerprints of the alerts that the user has chosen. Undefined if the draft began with matchers. */
   readonly chosen: readonly string[] | undefined
+  /** Wider matchers that the user can choose in place of `chips`, after a search for a host. */
+  readonly offers?: readonly SearchOffer[]
   /** The zone in which the start and the end are entered: `local`, `UTC` or a name such as `Asia/Tokyo`. */
   readonly inputZone: string
   /** The requests of submits that have failed. The server may have saved them nevertheless. */
@@ -108,6 +111,14 @@ export function chipSetsOf({
   variants,
 }: Pick<SilenceDraft, 'chips' | 'variants'>): readonly (readonly Chip[])[] {
   return variants.length === 0 ? [chips] : variants.map((own) => [...chips, ...own])
+}
+
+/** Returns the change that replaces each chip of a draft by none, one or several. */
+export function replaceChips(
+  { chips, variants }: SilenceDraft,
+  replace: (chip: Chip) => readonly Chip[],
+): Pick<SilenceDraft, 'chips' | 'variants'> {
+  return { chips: chips.flatMap(replace), variants: variants.map((own) => own.flatMap(replace)) }
 }
 
 export type DraftErrors = Readonly<Partial<Record<keyof SilenceDraft, string>>>

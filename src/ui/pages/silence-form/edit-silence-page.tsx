@@ -9,7 +9,9 @@ import type { Duration } from '../../../model/time/instant.ts'
 import { isNotFound, useLatestSilence } from '../../api/queries.ts'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { useServices } from '../../services.tsx'
+import { ScheduleLink } from '../../silences/schedule-link.tsx'
 import { SilenceNotFound } from '../../silences/silence-not-found.tsx'
+import { scheduleIdOf } from '../../silences/wire-silence.ts'
 import { draftFromSilence } from './draft.ts'
 import { EditConflict } from './edit-conflict.tsx'
 import { SilenceForm } from './silence-form.tsx'
@@ -64,6 +66,7 @@ function EditSilence({
   const draftState = useDraft(initialDraft, [`silence ${initial.id} ${initial.updatedAt}`], known.id)
   const { data: latest = known, error, refetch } = useLatestSilence(known.id)
   const isRecreated = known.status.state === 'expired'
+  const scheduleId = scheduleIdOf(known)
   const isDeleted = isNotFound(error)
   const replaced = latest.status.state === 'expired' || isDeleted ? undefined : latest
 
@@ -87,6 +90,12 @@ function EditSilence({
     <>
       <PageTitle>{isRecreated ? t`Recreate silence` : t`Edit silence`}</PageTitle>
       <SilenceForm draftState={draftState} replaced={replaced} beforeSave={beforeSave}>
+        {scheduleId !== undefined && (
+          <p>
+            {t`This form applies only to this one time. The silence repeats by a schedule:`}{' '}
+            <ScheduleLink id={scheduleId} />
+          </p>
+        )}
         {!isRecreated && (latest.updatedAt !== known.updatedAt || isDeleted) && (
           <EditConflict
             latest={latest}

@@ -2,17 +2,15 @@
 
 import { t } from '@lingui/core/macro'
 import { type Ref, useMemo } from 'react'
-import type { Matcher } from '../../../model/matchers/matcher.ts'
-import { matcherText } from '../../../model/matchers/typed-matchers.ts'
 import { compareAlerts } from '../../alerts/alert-comparison.ts'
 import { useCommonLabels } from '../../alerts/use-common-labels.ts'
 import { useAllGroups } from '../../api/queries.ts'
-import { Button } from '../../components/button/button.tsx'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { FieldGroup } from '../../components/field/field-group.tsx'
 import { FilterBar, type FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
-import { type Chip, chipOf } from '../../filter/chip.ts'
+import { parseTypedStrictly } from '../../filter/chip.ts'
 import { useMediaQuery } from '../../use-media-query.ts'
+import { MatcherAdvice } from './matcher-advice.tsx'
 import classes from './matchers-field.module.css'
 import type { DraftState } from './use-draft.ts'
 
@@ -23,17 +21,14 @@ interface MatchersFieldProps {
 }
 
 /** One bar for the matchers of all silences of the draft, and one for each variant. */
-export function MatchersField({ draftState: { draft, preview, known, change }, error, ref }: MatchersFieldProps) {
+export function MatchersField({ draftState, error, ref }: MatchersFieldProps) {
+  const { draft, preview, known, change } = draftState
   const { chips, variants } = draft
   const { vocabulary, corrections, onType } = known
   // That nothing fires now says nothing against a matcher for planned work.
   const counts = new Map(
     [...preview.countByMatcher].filter(([matcher, count]) => count > 0 || corrections.has(matcher)),
   )
-  const correct = (wrong: Matcher, right: Matcher): void => {
-    const replace = (some: readonly Chip[]) => some.map((chip) => (chip.matcher === wrong ? chipOf(right) : chip))
-    change({ chips: replace(chips), variants: variants.map(replace) })
-  }
   const maxChips = useMediaQuery('(max-width: 900px)') ? 3 : 7
   const common = useCommonLabels(useAllGroups().data?.alerts)
   const leading = useMemo(() => {
@@ -41,7 +36,14 @@ export function MatchersField({ draftState: { draft, preview, known, change }, e
     const rows = alerts.map(compareAlerts(alerts, { common }).rowOf)
     return ['alertname', ...rows.flatMap(({ object, tags }) => [...object, ...tags]).map(({ name }) => name)]
   }, [preview, common])
-  const ofEachBar = { vocabulary, onType, counts, maxChips: variants.length > 0 ? 1 : maxChips, addsOnBlur: true }
+  const ofEachBar = {
+    vocabulary,
+    parse: parseTypedStrictly,
+    onType,
+    counts,
+    maxChips: variants.length > 0 ? 2 : maxChips,
+    addsOnBlur: true,
+  }
   return (
     <FieldGroup label={t`Matchers`}>
       <FilterBar
@@ -70,11 +72,7 @@ export function MatchersField({ draftState: { draft, preview, known, change }, e
           />
         ))}
       </div>
-      {[...corrections].map(([wrong, right]) => (
-        <p key={String(wrong)} className={classes.note}>
-          <Button onClick={() => correct(wrong, right)}>{t`Did you mean ${matcherText(right)}?`}</Button>
-        </p>
-      ))}
+      <MatcherAdvice draftState={draftState} />
       <FieldError text={error} />
     </FieldGroup>
   )

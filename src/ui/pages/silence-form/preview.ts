@@ -11,6 +11,7 @@ import { rankOf, severityOf } from '../../alerts/severity.ts'
 import { matchesAll } from '../../filter/labels.ts'
 import { formatList } from '../../i18n/formats.ts'
 import { alertCountText } from '../../i18n/terms.ts'
+import { type ExcludingMatchers, findExcludingMatchers } from './later-alerts.ts'
 
 export interface Preview {
   /** The matchers of each silence that has some. */
@@ -19,6 +20,7 @@ export interface Preview {
   readonly matching: readonly WireAlert[]
   /** Those of them that the user has not chosen. */
   readonly extra: ReadonlySet<WireAlert>
+  readonly excluding: ExcludingMatchers | undefined
   /** The alerts that only the edited silence suppresses, and that it would no longer match. */
   readonly released: readonly WireAlert[]
   /** Number of all firing alerts. */
@@ -53,6 +55,13 @@ export function createPreview(
     sets,
     matching: [...new Set([...extra, ...matching])],
     extra,
+    excluding:
+      sets.length === 1
+        ? findExcludingMatchers(
+            sets.flat(),
+            alerts.map(({ labels }) => labels),
+          )
+        : undefined,
     released: alerts.filter(
       ({ labels, status: { silencedBy } }) =>
         silencedBy.join() === editedId &&

@@ -15,6 +15,8 @@ import { type KnownLabels, useKnownLabels } from './use-known-labels.ts'
 import { useStoredEdits } from './use-stored-edits.ts'
 
 export interface DraftState {
+  /** One of the names under which the draft is stored. */
+  readonly name: string
   readonly draft: SilenceDraft
   readonly validated: ValidatedDraft
   readonly preview: Preview
@@ -52,6 +54,7 @@ export function useDraft(initial: SilenceDraft, names: readonly string[], edited
   const known = useKnownLabels(preview.sets)
   const past = usePastAlerts((preview.sets.length === 1 && preview.sets[0]) || []).data
   return {
+    name: names[0] ?? '',
     known,
     past,
     isCreatorTyped: edited.creator !== initial.creator,

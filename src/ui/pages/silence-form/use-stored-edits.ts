@@ -57,3 +57,11 @@ export function useStoredEdits<Content>(
     },
   }
 }
+
+/** Removes the edits of a form that is not open, under all of its names. */
+export function discardStoredEdits(name: string): void {
+  attempt(() => {
+    const { names }: Stored<unknown> = JSON.parse(sessionStorage.getItem(keyOf(name)) ?? '')
+    for (const each of names) sessionStorage.removeItem(keyOf(each))
+  })
+}

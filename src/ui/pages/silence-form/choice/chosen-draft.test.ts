@@ -29,7 +29,7 @@ test.each([
   ['listed=all&filter={team="web"}', 'team="web"'],
   ['listed=all&filter={team="db"}', 'team="db"'],
   ['listed=all&filter={team="db"}&active=false&silenced=true', 'alertname="A",pod="p2",team="db"'],
-  ['listed=all&receiver=web', 'alertname=~"B|C",pod=~"p3|p4",team="web"'],
+  ['listed=all&receiver=web', 'team="web"; alertname="B",pod="p3"; alertname="C",pod="p4"'],
   ['listed=db&silenced=true', 'team="db",alertname="A"'],
   ['listed=web', 'team="web",alertname=~"B|C"'],
   ['listed=["A"]&silenced=true', 'alertname="A"'],
@@ -37,5 +37,6 @@ test.each([
   ['listed=gone&filter={team="db"}', ''],
   ['alerts=gone&filter={pod="p9"}', 'pod="p9"'],
 ])('%s', (search, matchers) => {
-  expect(matchersOf(chosenDraft(parseUrlSearch(search), data).chips).join()).toBe(matchers)
+  const { chips, variants } = chosenDraft(parseUrlSearch(search), data)
+  expect([chips, ...variants].map(matchersOf).join('; ')).toBe(matchers)
 })

@@ -14,6 +14,7 @@ import { readAlertsView } from '../../alerts/alerts-view.ts'
 import { listedAlerts } from '../../alerts/view-model/listed-alerts.ts'
 import type { SilenceDraft } from '../draft.ts'
 import { exactMatchers } from './exact-matchers.ts'
+import { searchOffers } from './search-offers.ts'
 
 /** Whether a URL names alerts, and not only matchers. */
 export function hasChoice(params: SearchParams): boolean {
@@ -27,7 +28,7 @@ export function hasChoice(params: SearchParams): boolean {
 export function chosenDraft(
   params: SearchParams,
   data: WireGroups,
-): Pick<SilenceDraft, 'chips' | 'variants' | 'chosen'> {
+): Pick<SilenceDraft, 'chips' | 'variants' | 'chosen' | 'offers'> {
   const { alerts, filter } = readChoice(params, data)
   const chosen = alerts.map(({ fingerprint }) => fingerprint)
   // The labels of a single alert still say what was meant. The filter of a list may match far more.
@@ -53,6 +54,7 @@ export function chosenDraft(
     chips: silences[0]?.filter(isCommon).map(chipOf) ?? [],
     variants: silences.length === 1 ? [] : silences.map((all) => all.filter((each) => !isCommon(each)).map(chipOf)),
     chosen,
+    offers: searchOffers(readAlertsView(params), sets),
   }
 }
 

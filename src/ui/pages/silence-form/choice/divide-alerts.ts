@@ -1,5 +1,5 @@
-// Divides chosen alerts among as few silences as possible. A silence lists values for each label, and so matches every
-// combination of them: alerts can share one only if no other alert has such a combination.
+// Divides many chosen alerts among as few silences as possible. A silence lists values for each label, and so matches
+// every combination of them: alerts can share one only if no other firing alert has such a combination.
 
 import { byImportance } from '../../../../model/labels/distinguishing-labels.ts'
 import { cached } from '../../../cached.ts'
@@ -52,7 +52,7 @@ type OthersWith = (name: string) => ReadonlyMap<string, readonly Labels[]>
 /** Returns the value lists of each silence. They have every label of every alert. */
 export function divideAlerts(chosen: readonly Labels[], others: readonly Labels[]): readonly ValueLists[] {
   const names = byImportance(new Set([...chosen, ...others].flatMap(Object.keys)))
-  const ofAll: ValueLists = new Map(names.map((name) => [name, new Set(chosen.map((labels) => labelOf(labels, name)))]))
+  const ofAll = listValues(chosen, names)
   const atRisk = others.filter((labels) => isListed(labels, ofAll))
   const search = { names, othersWith: cached((name: string) => Map.groupBy(atRisk, (labels) => labelOf(labels, name))) }
 
@@ -106,6 +106,11 @@ function fitInto(count: number, alerts: readonly Labels[], { names, othersWith }
     return undefined
   }
   return place(0, [])
+}
+
+/** Returns the values that the alerts have for these labels. */
+export function listValues(alerts: readonly Labels[], names: readonly string[]): ValueLists {
+  return new Map(names.map((name) => [name, new Set(alerts.map((labels) => labelOf(labels, name)))]))
 }
 
 /** Whether a silence with these lists matches an alert. */

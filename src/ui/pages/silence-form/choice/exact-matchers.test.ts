@@ -4,6 +4,7 @@ import { clusterAlerts } from '../../../../../test/support/kubernetes/cluster-al
 import { type Random, randomNumbers } from '../../../../../test/support/random.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import { type Labels, labelOf, matchesAll } from '../../../filter/labels.ts'
+import { divideAlerts } from './divide-alerts.ts'
 import { exactMatchers } from './exact-matchers.ts'
 
 const covered = (silences: readonly (readonly Matcher[])[], alerts: readonly Labels[]) =>
@@ -43,7 +44,7 @@ function fewest(
 
 for (const seeds of [60, 600])
   test(
-    `for ${seeds} selections from any alerts, the silences are valid, match exactly the selection, and are as few as possible`,
+    `for ${seeds} selections from any alerts, the silences are valid and match exactly the selection, and divideAlerts needs the fewest`,
     bulkIf(seeds > 60),
     () => {
       for (let seed = 1; seed <= seeds; seed++) {
@@ -53,15 +54,33 @@ for (const seeds of [60, 600])
         const silences = exactMatchers(chosen, others)
         expect(covered(silences, alerts), `seed ${seed}`).toEqual(chosen)
         expect(covered(silences, [{}]), `seed ${seed}`).toEqual([])
-        if (chosen.length <= 7) expect(silences.length, `seed ${seed}`).toBe(fewest(chosen, others))
+        if (chosen.length <= 7) expect(divideAlerts(chosen, others).length, `seed ${seed}`).toBe(fewest(chosen, others))
       }
     },
   )
 
 test.each<[string, Labels[], Labels[], string[]]>([
   ['one alert has all its labels', [{ a: '1', b: '2' }], [{ c: '3' }], ['a="1",b="2"']],
-  ['a uid is left out', [{ pod: 'a', uid: '1' }], [{ pod: 'b', uid: '2' }], ['pod="a"']],
+  ['a uid stays', [{ pod: 'a', uid: '1' }], [{ pod: 'b', uid: '2' }], ['pod="a",uid="1"']],
   ['a uid that keeps an alert out stays', [{ pod: 'a', uid: '1' }], [{ pod: 'a', uid: '2' }], ['pod="a",uid="1"']],
+  [
+    'values of two labels are not combined',
+    [
+      { a: '1', b: '1' },
+      { a: '2', b: '2' },
+    ],
+    [],
+    ['a="1",b="1"', 'a="2",b="2"'],
+  ],
+  [
+    'all combinations share a silence',
+    ['1', '2'].flatMap((a) => [
+      { a, b: '1' },
+      { a, b: '2' },
+    ]),
+    [],
+    ['a=~"1|2",b=~"1|2"'],
+  ],
   ['values are listed', [{ a: 'x.y' }, { a: 'b' }], [], ['a=~"b|x\\\\.y"']],
   ['an alert with a further label is kept out', [{ a: '1' }], [{ a: '1', b: '2' }], ['a="1",b=""']],
 ])('%s', (_, chosen, others, expected) => {
@@ -72,4 +91,38 @@ test('thousands of alerts need no list of thousands of values', () => {
   const ofTeam = (team: string) =>
     Array.from({ length: 5000 }, (_, index) => ({ alertname: 'Down', team, pod: `p${index}` }))
   expect(exactMatchers(ofTeam('db'), ofTeam('shop')).map(String)).toEqual(['alertname="Down",team="db"'])
+})
+
+test('the silence of any one alert matches no later alert that differs in the value of one label', () => {
+  const real = clusterAlerts.map(({ labels }) => labels)
+  const pairs = [...real.flatMap(Object.entries), ['id', 'qemu/104'], ['__alert_rule_uid__', 'x']]
+  for (let seed = 1; seed <= 300; seed++) {
+    const random = randomNumbers(seed)
+    const mixed = Object.fromEntries(Array.from({ length: 1 + random(12) }, () => pairs[random(pairs.length)]!))
+    const alert: Labels = [mixed, real[random(real.length)], randomAlerts(random)[0]][seed % 3] ?? mixed
+    const later = Object.entries(alert).flatMap(([name, value]) =>
+      [`${value}2`, value.slice(1), ''].map((other) => ({ ...alert, [name]: other })),
+    )
+    expect(covered(exactMatchers([alert], []), [alert, ...later]), `seed ${seed}`).toEqual([alert])
+  }
+})
+
+test('the silences of ticked alerts match no later alert that mixes their values', () => {
+  const all = Array.from({ length: 27 }, (_, n) => ({
+    alertname: `${n % 3}`,
+    id: `${Math.floor(n / 3) % 3}`,
+    job: `${Math.floor(n / 9)}`,
+  }))
+  for (let seed = 1; seed <= 100; seed++) {
+    const random = randomNumbers(seed)
+    const chosen = all.filter(() => random(3) === 0)
+    expect(covered(exactMatchers(chosen, []), all), `seed ${seed}`).toEqual(chosen)
+  }
+})
+
+test('fifty pods with their uids share one silence, which lists both', () => {
+  const pods = Array.from({ length: 50 }, (_, index) => ({ pod: `p${index}`, uid: `u${index}` }))
+  expect(exactMatchers(pods, []).map((matchers) => matchers.map(({ onlyValues }) => onlyValues?.length))).toEqual([
+    [50, 50],
+  ])
 })

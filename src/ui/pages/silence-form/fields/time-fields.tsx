@@ -30,7 +30,8 @@ interface TimeFieldsProps {
 }
 
 /** The zone can be chosen as soon as there is a date to enter. */
-export function TimeFields({ draftState: { draft, validated, change }, errors, hasStart, isNew }: TimeFieldsProps) {
+export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsProps) {
+  const { draft, validated, change } = draftState
   const zone = useObservable(useServices().settings.timeZone)
   const now = useNow()
   const { start, duration, inputZone } = draft
@@ -90,7 +91,7 @@ export function TimeFields({ draftState: { draft, validated, change }, errors, h
             <Link
               className={buttonClass('text')}
               to="/silences/schedules/new"
-              search={{ filter: formatFilters(draft.chips), comment: [draft.comment] }}
+              search={{ filter: formatFilters(draft.chips), comment: [draft.comment], draft: [draftState.name] }}
             >{t`Repeat…`}</Link>
           )}
         </div>

@@ -4,7 +4,6 @@ import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { Fragment, type ReactNode } from 'react'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
-import { silenceAnnotations } from '../../../../model/silence-annotations.ts'
 import { buttonClass } from '../../../components/button/button.tsx'
 import { CopyButton } from '../../../components/button/copy-button.tsx'
 import { Fact, FactList } from '../../../components/fact-list/fact-list.tsx'
@@ -12,7 +11,7 @@ import { MatcherChip } from '../../../components/labels/matcher-chip.tsx'
 import { TextWithLinks } from '../../../components/text/safe-link.tsx'
 import { ExactTime } from '../../../components/time/times.tsx'
 import { ScheduleLink } from '../../../silences/schedule-link.tsx'
-import { ownAnnotations } from '../../../silences/wire-silence.ts'
+import { ownAnnotations, scheduleIdOf } from '../../../silences/wire-silence.ts'
 import type { SilenceItem } from '../model/silence-item.ts'
 import classes from './silence-details.module.css'
 
@@ -26,7 +25,7 @@ interface SilenceDetailsProps {
 
 export function SilenceDetails({ item, hasMatchers, children, actions }: SilenceDetailsProps) {
   const { silence, matchers } = item
-  const scheduleId = silence.annotations?.[silenceAnnotations.schedule]
+  const scheduleId = scheduleIdOf(silence)
   return (
     <div className={classes.details}>
       <FactList>

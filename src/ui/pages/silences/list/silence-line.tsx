@@ -10,7 +10,9 @@ import { CardLine } from '../../../components/card/card-line.tsx'
 import { withBreaks } from '../../../components/text/with-breaks.tsx'
 import { alertCountText } from '../../../i18n/terms.ts'
 import { lineMatchers } from '../../../silences/line-matchers.ts'
+import { Repetition } from '../../../silences/schedule-link.tsx'
 import { SilenceComment } from '../../../silences/silence-comment.tsx'
+import { scheduleIdOf } from '../../../silences/wire-silence.ts'
 import type { SilenceItem } from '../model/silence-item.ts'
 import { alertsOf } from '../model/silence-item.ts'
 import type { SilenceState } from '../model/silences-view.ts'
@@ -47,6 +49,7 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
   const hasMore = !isOpen && ((tags.length > maxTags && !isNarrow) || total > matchers.length)
   const count = alerts.length === 0 ? t`no alerts` : alertCountText(alerts.length)
   const notes = [hasMore && t`${total} matchers`, state !== 'expired' && count]
+  const scheduleId = scheduleIdOf(silence)
   const Actions = isNarrow ? LineActionsMenu : LineActions
   const toggle = (): void => onToggle(silence.id)
   const part = { 'data-selected': isSelected, 'data-wraps': isOpen }
@@ -61,6 +64,11 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
                 <SilenceComment text={silence.comment} />
               </span>
               <small className="quiet">{silence.createdBy}</small>
+              {scheduleId !== undefined && (
+                <small>
+                  <Repetition id={scheduleId} />
+                </small>
+              )}
             </>
           }
           state={<TimeLeft item={item} />}

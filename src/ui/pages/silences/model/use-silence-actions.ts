@@ -3,10 +3,12 @@
 import { plural, t } from '@lingui/core/macro'
 import { useMemo } from 'react'
 import { failureText } from '../../../api/failure-text.ts'
+import { fetchNextOccurrence } from '../../../api/schedule-queries.ts'
 import { type ChangeResult, useChangeSilences, useSetSilences } from '../../../api/silence-mutations.ts'
 import { formatShortTime } from '../../../components/time/format-time.ts'
+import type { ToastLink } from '../../../components/toasts/toasts.ts'
 import { type Services, useServices } from '../../../services.tsx'
-import { toPostableSilence } from '../../../silences/wire-silence.ts'
+import { scheduleIdOf, toPostableSilence } from '../../../silences/wire-silence.ts'
 import { type Extension, extendedEnd, extensionText } from './extension.ts'
 import type { SilenceItem } from './silence-item.ts'
 
@@ -34,7 +36,7 @@ interface SilenceMutations {
 }
 
 function createSilenceActions(
-  { clock, settings, toasts }: Services,
+  { client, clock, settings, toasts }: Services,
   { changeSilences, setSilences }: SilenceMutations,
 ): SilenceActions {
   const undo = async (results: readonly ChangeResult[]): Promise<void> => {
@@ -45,12 +47,12 @@ function createSilenceActions(
       toasts.failed(t`Undo failed. ${failureText(error)}`)
     }
   }
-  const report = (results: readonly ChangeResult[], text: string): void => {
+  const report = (results: readonly ChangeResult[], text: string, link?: ToastLink): void => {
     const reasons = new Set(results.flatMap((result) => (result.kind === 'skipped' ? [result.reason] : [])))
     const skipped = results.filter(({ kind }) => kind === 'skipped').length
     if (results.some(({ kind }) => kind === 'changed')) {
       const message = skipped === 0 ? text : t`${text} (${skipped} unchanged: ${[...reasons].join(', ')})`
-      toasts.done(message, { label: t`Undo`, run: () => void undo(results) })
+      toasts.done(message, { label: t`Undo`, run: () => void undo(results) }, link)
     } else if (skipped > 0) toasts.done(t`Nothing changed: ${[...reasons].join(', ')}`)
     const failures = results.filter((result) => result.kind === 'failed')
     const [first] = failures
@@ -84,7 +86,15 @@ function createSilenceActions(
         ids: items.map(({ silence }) => silence.id),
         decide: ({ status }) => (status.state === 'expired' ? alreadyExpired : { kind: 'expire' }),
       })
-      report(results, items.length === 1 ? t`Silence expired` : t`Expired ${changedText(results)}`)
+      const text = items.length === 1 ? t`Silence expired` : t`Expired ${changedText(results)}`
+      const next = await fetchNextOccurrence(
+        client,
+        items.flatMap(({ silence }) => scheduleIdOf(silence) ?? []),
+      )
+      if (next === undefined) return report(results, text)
+      const start = formatShortTime(Date.parse(next.startsAt), clock.now(), settings.timeZone.value)
+      const link = { label: t`Edit schedule`, href: `#/silences/schedules/${next.scheduleID}` }
+      report(results, t`${text}. The next one is still planned: ${start}.`, link)
     },
   }
 }

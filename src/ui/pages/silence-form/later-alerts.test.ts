@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { readTypedMatchers } from '../../../model/matchers/typed-matchers.ts'
+import { findExcludingMatchers, laterAlertsText } from './later-alerts.ts'
+
+const alerts = [
+  { alertname: 'Crash', pod: 'cart-0', serial: '0', zone: 'a' },
+  { alertname: 'Crash', pod: 'cart-1', serial: '1', zone: 'a' },
+  { alertname: 'Crash', pod: 'cart-2', serial: '2', zone: 'b' },
+  { alertname: 'Slow', pod: 'cart-3', serial: '3', zone: 'a' },
+]
+
+test.each([
+  ['Crash pod=cart-0 serial=0 zone=a', /^undefined$/],
+  ['Crash zone=a', /even with another pod or serial\.$/],
+  ['pod=healthy', /even with another alertname\.$/],
+  ['Crash pod=~cart-.* serial=0 zone=a', /another pod, but only if/],
+  ['Crash pod=~cart-0|cart-1 serial=~0|1 zone=a', /combinations .* pod and serial\.$/],
+])('what %s says about later alerts', (text, sentence) => {
+  expect(`${laterAlertsText([readTypedMatchers(text)], alerts)}`).toMatch(sentence)
+})
+
+test.each([
+  ['Crash pod=~cart-.* serial=0 zone=a', '1: serial="0"'],
+  ['Crash pod=~cart-0|cart-2 serial=0 zone=a', '1: serial="0",zone="a"'],
+  ['Crash pod=~cart-.* serial=gone', '3: serial="gone"'],
+  ['Crash pod=cart-0 serial=0', undefined],
+  ['Crash pod=~cart-.*', undefined],
+  ['Crash pod=~cart-0|cart-1 zone=a', undefined],
+  ['pod=~cart-.* zone=a', undefined],
+])('which matchers of %s keep similar alerts out', (text, expected) => {
+  const found = findExcludingMatchers(readTypedMatchers(text), alerts)
+  expect(found && `${found.count}: ${found.matchers}`).toBe(expected)
+})

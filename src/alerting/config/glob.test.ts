@@ -28,6 +28,8 @@ test.each<[string, string[]]>([
   ['a/[^x].t*', ['a/y.tmpl', 'a/z.txt']],
   ['a/[w-x].tmpl', ['a/x.tmpl']],
   ['b/\\[q\\].tmpl', ['b/[q].tmpl']],
+  ['a/[xm-a].tmpl', ['a/x.tmpl']],
+  ['a/[\\x&].tmpl', ['a/x.tmpl']],
   ['**/x.tmpl', ['a/x.tmpl', 'b/x.tmpl']],
   ['a/{x,y}.tmpl', []],
 ])('%s finds %j', async (pattern, found) => {

@@ -93,11 +93,19 @@ function nextToken(rest: string): readonly [string, string] {
   if (rest.startsWith('[')) {
     const set = /^\[(\^?)((?:(?:\\.|[^\]\\-])(?:-(?:\\.|[^\]\\-]))?)+)\]/su.exec(rest)
     if (set === null) throw new GlobError('syntax error in pattern: an unclosed [ or an empty set')
-    const members = (set[2] as string).replace(/\\(.)|([[&^])/gsu, (_, escaped, plain) => `\\${escaped ?? plain}`)
+    const members = (set[2] as string).replace(/\\?(.)(?:-\\?(.))?/gsu, (_, first, last = first) =>
+      rangeOf(first, last),
+    )
     return [set[0], `[${set[1]}${members}]`]
   }
   const character = String.fromCodePoint(rest.codePointAt(0) as number)
   return [character, escapeCharacter(character)]
+}
+
+/** In Go, a range that runs backwards, such as `m-a` in `[team-a]`, is valid and empty. */
+function rangeOf(first: string, last: string): string {
+  const [from = 0, to = 0] = [first.codePointAt(0), last.codePointAt(0)]
+  return from > to ? '' : `\\u{${from.toString(16)}}-\\u{${to.toString(16)}}`
 }
 
 function escapeCharacter(character: string): string {

@@ -9,6 +9,9 @@ import type { Silence } from '../../model/silence.ts'
 import { type Instant, minute } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 
+/** A longer list of hosts takes milliseconds to compile. */
+const maxLazyLength = 10_000
+
 /** How long a silence stays in the index after its end. A flush or a response asks about the time at which it began. */
 const gracePeriod = minute
 
@@ -78,6 +81,8 @@ export class SilenceIndex {
     const { alternatives = [] } = silence.extension ?? {}
     const variants = [silence, ...alternatives.map((matchers) => ({ ...silence, matchers }))] as const
     this.#indexed.set(silence.id, variants)
+    // Compiles long lists of hosts now, one silence at a time. The next alert would otherwise compile them all at once.
+    for (const matcher of silence.matchers) if (matcher.value.length > maxLazyLength) matcher.matchesQuickly('')
     for (const variant of variants) this.#matchers.add(variant, variant.matchers, position)
     this.#nextEnd = Math.min(this.#nextEnd, silence.endsAt.at)
   }

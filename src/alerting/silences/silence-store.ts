@@ -96,7 +96,7 @@ export class SilenceStore {
    * the start. Otherwise, the first query does all of this at once.
    */
   *prepareQueries(): Generator<void, void, void> {
-    while (this.#index.load(100)) yield
+    while (this.#index.load(1)) yield
   }
 
   /**

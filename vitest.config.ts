@@ -16,8 +16,6 @@ process.env.TZ = 'UTC'
 /** Each worker loads all sources, so more than eight would mostly cost memory. */
 const workers = Math.min(availableParallelism(), 8)
 
-const isSample = process.argv.includes('--tags-filter=!bulk')
-
 /** `npm test` sets the variable. */
 const skipsUnmet = process.env.SKIP_UNMET_REQUIREMENTS === '1'
 
@@ -37,10 +35,15 @@ const needRealTime = [
   'test/whole/whole-with-engine.test.ts',
 ]
 
-/** Vitest would load these files only to skip all their tests. */
-const bulkFiles = isSample
-  ? globSync(allTests).filter((file) => readFileSync(file, 'utf8').includes('// @module-tag bulk\n'))
-  : []
+/** Whether Vitest would load this file only to skip all its tests. */
+function isFilteredOut(file: string): boolean {
+  if (process.argv.includes('--tags-filter=!bulk')) return readFileSync(file, 'utf8').includes('// @module-tag bulk\n')
+  return (
+    process.argv.includes('--tags-filter=bulk') &&
+    file.startsWith('src') &&
+    !readFileSync(file, 'utf8').includes('bulk')
+  )
+}
 
 /**
  * Returns the options of a project. Projects of the same order run together.
@@ -57,7 +60,7 @@ const virtualTime = limits({ order: 0, minutes: 15 })
 export default defineConfig({
   plugins: [translationPlugins()],
   test: {
-    exclude: bulkFiles,
+    exclude: globSync(allTests).filter(isFilteredOut),
     // Importing the sources again for each file would take most of the time. No source keeps state at module level.
     isolate: false,
     // Node.js runs the sources as they are, which is faster.

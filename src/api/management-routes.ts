@@ -1,8 +1,8 @@
 // Routes outside API v2 and Tocsin's own API: health, reload, metrics, the removed API v1, and a plain page at `/`.
 
 import type { FastifyPluginCallback } from 'fastify'
-import { errorMessage } from '../model/error-message.ts'
 import type { PartStatus } from '../model/events/event.ts'
+import { reportIfBug } from '../platform/bug-reports.ts'
 import type { ManagementDeps, ResultSources } from './api-deps.ts'
 import type { Method, ResponseDescription, RouteDescription } from './api-route.ts'
 import type { Permission } from './identity/role.ts'
@@ -111,7 +111,7 @@ async function reload(deps: Deps): Promise<TextResponse> {
     // The status stays 200, because all else has taken effect.
     return refused.length === 0 ? empty : errorText(200, refused.map(describeRefusal).join('\n'))
   } catch (error) {
-    return errorText(500, `failed to reload config: ${errorMessage(error)}`)
+    return errorText(500, `failed to reload config: ${reportIfBug(error, 'POST /-/reload')}`)
   }
 }
 

@@ -190,6 +190,13 @@ describe('management', () => {
       ])
     },
   )
+
+  test('a bug while alerts are stored is reported, and does not look like a failing disk', async () => {
+    const { server } = apiFixture({ deps: { computeSlowMatches: () => JSON.parse('secret') } })
+    const response = await server.inject({ method: 'POST', url: '/api/v2/alerts', payload: [{ labels: { a: 'b' } }] })
+    expect([response.statusCode, response.json()]).toEqual([500, 'a bug in Tocsin (SyntaxError): see its log'])
+    expect(takeReportedBugs()).toMatchObject([{ where: 'POST /api/v2/alerts' }])
+  })
 })
 
 describe('metrics and events of requests', () => {

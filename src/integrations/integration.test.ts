@@ -123,6 +123,12 @@ describe('an attempt', () => {
     expect(seen).toEqual([])
   })
 
+  test('with NaN in its body fails, and is no bug', async () => {
+    const { integration } = build(() => expect.unreachable(), { body: { value: Number.NaN } })
+    expect(await attempt(integration, delivery, forever)).toMatchObject({ error: 'json: unsupported value: NaN' })
+    expect(takeReportedBugs()).toEqual([])
+  })
+
   test('over a network that throws: a failure, not an exception', async () => {
     const { integration } = build(() => Promise.reject(new Error('a bug')))
     expect(await attempt(integration, delivery, forever)).toEqual({

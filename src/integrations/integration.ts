@@ -1,6 +1,7 @@
 // Builds the integrations through which the pipeline sends notifications. Each one combines a vendor's definition and a
 // configured entry with the network, the clock and the template renderers.
 
+import { UnsupportedJsonError } from '../formats/go/json.ts'
 import type { Alert } from '../model/alert.ts'
 import type { MessageStyle } from '../model/message/message-style.ts'
 import type { Delivery } from '../model/notification.ts'
@@ -336,7 +337,8 @@ async function settled(send: () => Promise<SendResult>): Promise<SendResult> {
   } catch (error) {
     if (error instanceof IntegrationError)
       return { sent: false, retry: error.retry, reason: error.reason, error: error.message }
-    const message = error instanceof TemplateError ? error.message : reportBug(error, 'delivery')
+    const isBadInput = error instanceof TemplateError || error instanceof UnsupportedJsonError
+    const message = isBadInput ? error.message : reportBug(error, 'delivery')
     return { sent: false, retry: false, reason: 'other', error: message }
   }
 }

@@ -11,6 +11,7 @@ import { type Silence, silenceState } from '../../model/silence.ts'
 import { findInvalidAnnotation } from '../../model/silence-annotations.ts'
 import { type Instant, lastTimestamp, second, type Timestamp, zeroTimestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 
 /** The refusal of a silence that is valid, but has ended. The text is Alertmanager's. */
 export const endsInPast = "Failed to create silence: end time can't be in the past"
@@ -71,7 +72,7 @@ export function validateLargeMatchers(input: MatchersInput): Refused | undefined
   try {
     checkRegexpSize(input.matchers.filter(({ type }) => type.endsWith('~')).map(({ value }) => value))
   } catch (error) {
-    return refuse((error as Error).message)
+    return refuse(reportIfBug(error, 'matchers'))
   }
   const validated = validateMatchers(input)
   return 'refused' in validated ? validated : undefined

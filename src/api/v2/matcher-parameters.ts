@@ -4,6 +4,7 @@ import { Matcher } from '../../model/matchers/matcher.ts'
 import { parseMatcher } from '../../model/matchers/matcher-parser.ts'
 import { isLargeRegexp } from '../../model/matchers/regexp.ts'
 import { RegexpSyntaxError } from '../../model/matchers/regexp-error.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import type { ApiDeps } from '../api-deps.ts'
 import type { Query } from '../query.ts'
 import { errorResponse, type Parsed } from '../response/api-response.ts'
@@ -82,6 +83,6 @@ function parseParameter<T>(parse: () => T, messagePrefix = ''): Parsed<T> {
     return { ok: true, value: parse() }
   } catch (error) {
     if (!(error instanceof Error)) throw error
-    return { ok: false, response: errorResponse(400, messagePrefix + error.message) }
+    return { ok: false, response: errorResponse(400, messagePrefix + reportIfBug(error, 'matchers')) }
   }
 }

@@ -3,6 +3,7 @@
 import type { MatchType } from '../../model/matchers/matcher.ts'
 import { type MatcherMode, parseMatcher } from '../../model/matchers/matcher-parser.ts'
 import { checkRegexpSize } from '../../model/matchers/regexp.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 
 export interface MatcherTexts {
   /** Each text contains one matcher. */
@@ -22,6 +23,6 @@ export function parseMatcherTexts({ texts, mode }: MatcherTexts): ParsedMatcherT
       matchers: texts.map((text) => parseMatcher(text, mode)).map(({ type, name, value }) => ({ type, name, value })),
     }
   } catch (error) {
-    return { error: (error as Error).message }
+    return { error: reportIfBug(error, 'matchers') }
   }
 }

@@ -3,7 +3,7 @@
 import { problem } from '../../api/api-route.ts'
 import { problemResponse } from '../../api/response/api-response.ts'
 import { defineRoute } from '../../api/tocsin/tocsin-route.ts'
-import { errorMessage } from '../../model/error-message.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import type { Contribution, Services } from '../feature.ts'
 
 const headers = {
@@ -26,7 +26,7 @@ export function backupFeature({ storage }: Pick<Services, 'storage'>): Contribut
         if (copy === undefined) return problemResponse(503, 'this storage has no files')
         return { status: 200, body: Buffer.from(copy.buffer, copy.byteOffset, copy.length), headers }
       } catch (error) {
-        return problemResponse(503, errorMessage(error))
+        return problemResponse(503, reportIfBug(error, 'backup'))
       }
     },
   })

@@ -5,6 +5,7 @@
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { camelCase } from '../../platform/schema/fields/object.ts'
@@ -134,7 +135,7 @@ export class EventRecorder implements AsyncDisposable {
     try {
       sizes = await output.write(events)
     } catch (error) {
-      bus.emit({ type: 'event output failed', output: output.name, error: (error as Error).message })
+      bus.emit({ type: 'event output failed', output: output.name, error: reportIfBug(error, 'event recorder') })
     }
     for (const [index, { type }] of events.entries()) {
       bus.emit({ type: 'event recorded', eventType: type, output: output.name, bytes: sizes[index] })

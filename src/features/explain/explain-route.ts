@@ -6,6 +6,7 @@ import { defineRoute, type TocsinRoute, timeParameter } from '../../api/tocsin/t
 import * as w from '../../api/wire.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { type MatcherMode, parseMatchers } from '../../model/matchers/matcher-parser.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import { historyIsOff } from '../history/history-routes.ts'
 import type { ExplainDeps } from './explain-deps.ts'
 import { WireExplanation } from './schema.ts'
@@ -71,6 +72,6 @@ function parseLabels(text: string, mode: MatcherMode): LabelSet | string {
     return LabelSet.fromEntries(matchers.map(({ name, value }) => [name, value]))
   } catch (error) {
     if (!(error instanceof Error)) throw error
-    return error.message
+    return reportIfBug(error, 'matchers')
   }
 }

@@ -3,6 +3,7 @@
 
 import { PublicError } from '../../api/response/api-response.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import { numberOf } from './entry-ids.ts'
 import type { HistoryPosition, HistoryStore, HistorySummary } from './history-entry.ts'
 import type { HistoryQueue } from './queue/history-queue.ts'
@@ -34,6 +35,7 @@ export interface HistoryInstance {
 
 /** The cause is logged when the next write fails, and may contain paths, so the message leaves it out. */
 function unreadable(cause: unknown): never {
+  reportIfBug(cause, 'history')
   throw new PublicError('the history cannot be read: see the Status page and the log', { cause })
 }
 

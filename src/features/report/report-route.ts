@@ -11,6 +11,7 @@ import { nearestName } from '../../model/nearest-name.ts'
 import { parseDuration } from '../../model/time/duration.ts'
 import { type Duration, day } from '../../model/time/instant.ts'
 import { findZone } from '../../model/time/typed-time.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import { WorkerBusyError, WorkerEndedError } from '../../platform/event-loop/workers/worker-pool.ts'
 import { historyIsOff, withoutHistory } from '../history/history-routes.ts'
 import type { HistoryReader } from '../history/searchable-history.ts'
@@ -108,5 +109,5 @@ function describe(error: Error): string {
   if (error instanceof WorkerBusyError) return 'the server is busy with other reports: try again later'
   if (error instanceof WorkerEndedError)
     return 'the report needs more time or memory than the server allows: choose a shorter period, or add matchers'
-  return error.message
+  return reportIfBug(error, 'report')
 }

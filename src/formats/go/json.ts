@@ -86,8 +86,11 @@ function escapeText(text: string): string {
     .replace(escaped, (char) => shortEscapes[char] ?? `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
 }
 
+/** JSON has no NaN and no infinity, but a configuration in YAML can. */
+export class UnsupportedJsonError extends Error {}
+
 function goJsonNumber(value: number): string {
-  if (!Number.isFinite(value)) throw new Error(`json: unsupported value: ${goNumberName(value)}`)
+  if (!Number.isFinite(value)) throw new UnsupportedJsonError(`json: unsupported value: ${goNumberName(value)}`)
   return Object.is(value, -0) ? '-0' : String(value)
 }
 

@@ -5,6 +5,7 @@ import { randomUUID } from 'node:crypto'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Delivery, Notification } from '../../model/notification.ts'
 import { type Duration, minute } from '../../model/time/instant.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import { type JobOptions, WorkerEndedError } from '../../platform/event-loop/workers/worker-pool.ts'
 import { abortReason } from '../../platform/network/abort-reason.ts'
 import { toCloneableConfig } from '../../platform/network/cloneable-config.ts'
@@ -139,7 +140,7 @@ export class MessageComposer implements Composer {
     try {
       output = await this.#runJob({ entry: index, delivery, externalURL, now }, { readFile, signal })
     } catch (error) {
-      throw new IntegrationError(`the message could not be composed: ${(error as Error).message}`, {
+      throw new IntegrationError(`the message could not be composed: ${reportIfBug(error, 'delivery')}`, {
         retry: signal.aborted || error instanceof WorkerEndedError,
         reason: abortReason(signal),
       })

@@ -2,9 +2,9 @@
 
 import { hash } from 'node:crypto'
 import type { JsonValue } from '../../formats/go/json.ts'
-import { errorMessage } from '../../model/error-message.ts'
 import { markups } from '../../model/message/markup.ts'
 import type { DeliveryData, DeliveryProblem } from '../../model/notification.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import type { HttpRequest } from '../../platform/network/network.ts'
 import type { RequestInput } from '../contract.ts'
 import { postJson } from '../http/post-json.ts'
@@ -68,7 +68,7 @@ export async function slackMessage(input: RequestInput<SlackConfig>): Promise<Sl
         maxTextLength,
       )
     } catch (error) {
-      problems.push({ reason: 'templateError', error: errorMessage(error) })
+      problems.push({ reason: 'templateError', error: reportIfBug(error, 'delivery') })
       return ''
     }
   }

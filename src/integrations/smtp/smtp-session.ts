@@ -9,8 +9,8 @@ import SMTPConnection, {
   type SentMessageInfo,
   type SMTPError,
 } from 'nodemailer/lib/smtp-connection'
-import { errorMessage } from '../../model/error-message.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import { reportIfBug } from '../../platform/bug-reports.ts'
 import { runAfterCallback } from '../../platform/event-loop/next-iteration.ts'
 import { abortError, type Step } from '../../platform/network/connection-step.ts'
 import type { MailServer, OutgoingMail, RefusedRecipient } from '../mail.ts'
@@ -171,7 +171,10 @@ export class SmtpSession {
       this.#connection.send({ from, to: [...to], use8BitMime: true }, message, done),
     ).catch((failure) => {
       const refused = failure instanceof SessionError ? failure.refused : undefined
-      throw new SessionError(errorMessage(failure), { isBeforeMail: this.#replies < commands.length - 1, refused })
+      throw new SessionError(reportIfBug(failure, 'delivery'), {
+        isBeforeMail: this.#replies < commands.length - 1,
+        refused,
+      })
     })
     if (!error) return this.#refusedRecipients(result?.rejectedErrors ?? [])
     const refusal = this.#refusalOfMail(error)

@@ -1,8 +1,8 @@
 // POST /api/v2/alerts.
 
 import type { Alert } from '../../../model/alert.ts'
-import { errorMessage } from '../../../model/error-message.ts'
 import { LabelSetParser } from '../../../model/labels/label-set-parser.ts'
+import { reportIfBug } from '../../../platform/bug-reports.ts'
 import { TickBatcher } from '../../../platform/event-loop/tick-batcher.ts'
 import type { ApiDeps } from '../../api-deps.ts'
 import { type ApiResponse, emptyResponse, errorResponse } from '../../response/api-response.ts'
@@ -61,7 +61,7 @@ export class PostAlertsHandler {
     for (const reason of errors) bus.emit({ type: 'alert invalid', apiVersion: 'v2', reason })
     const failure = this.#put(valid).then(
       () => undefined,
-      (error: unknown) => errorResponse(statusOfFailedWrite(error), errorMessage(error)),
+      (error: unknown) => errorResponse(statusOfFailedWrite(error), reportIfBug(error, 'POST /api/v2/alerts')),
     )
     return { errors, failure }
   }

@@ -2,11 +2,11 @@
 // it. If entries cannot be written fast enough, some are dropped.
 
 import type { Alert } from '../../../model/alert.ts'
-import { errorMessage } from '../../../model/error-message.ts'
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
+import { reportIfBug } from '../../../platform/bug-reports.ts'
 import type { Clock, Timer } from '../../../platform/event-loop/clock.ts'
 import type { HistoryKind, HistoryStore } from '../history-entry.ts'
 import type { EntryContent } from './batch-format.ts'
@@ -201,7 +201,7 @@ export class HistoryQueue implements AsyncDisposable {
       this.#hasFailed = true
       this.#cancelTimer()
       this.#schedule(retryDelay)
-      const message = errorMessage(error)
+      const message = reportIfBug(error, 'history')
       bus.emit({ type: 'storage failed', file: store.path, tables: ['history'], error: message })
     }
   }

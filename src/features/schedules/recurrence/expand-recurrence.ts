@@ -29,8 +29,8 @@ export function expandRecurrence(input: ExpansionInput): Expansion | RecurrenceP
     return expand(input)
   } catch (error) {
     const message = errorMessage(error)
-    // croner also rejects a wrong expression with a TypeError. Any other one is a bug.
-    if (error instanceof TypeError && !message.startsWith('Cron')) throw error
+    // The libraries reject a wrong rule with a RangeError, and croner also with a TypeError. The thread reports a bug.
+    if (error instanceof ReferenceError || (error instanceof TypeError && !message.startsWith('Cron'))) throw error
     // These are the limits of rrule-temporal.
     return /^Maximum .* exceeded/.test(message) ? tooExpensive('it needs too many steps') : { problem: message }
   }

@@ -8,6 +8,7 @@ import { type ApiResponse, errorResponse, jsonResponse, problemResponse } from '
 import { type BodyFormat, defineRoute, type TocsinRoute, timeParameter } from '../../../api/tocsin/tocsin-route.ts'
 import * as w from '../../../api/wire.ts'
 import { day } from '../../../model/time/instant.ts'
+import { reportIfBug } from '../../../platform/bug-reports.ts'
 import { WorkerBusyError, WorkerEndedError } from '../../../platform/event-loop/workers/worker-pool.ts'
 import { packageFile } from '../../../platform/package-files.ts'
 import { historyIsOff, withoutHistory } from '../../history/history-routes.ts'
@@ -153,5 +154,5 @@ function describe(error: Error): string {
   if (error instanceof WorkerBusyError) return 'the server is busy with another configuration: try again later'
   if (error instanceof WorkerEndedError)
     return 'this needs more time or memory than the server allows: use tocsin simulate'
-  return error.message
+  return reportIfBug(error, 'simulation')
 }

@@ -3,6 +3,7 @@
 // common/config. Nodemailer's own token source has no client credentials, and would bypass the network layer.
 
 import { type Duration, type Instant, second } from '../../../../model/time/instant.ts'
+import { reportIfBug } from '../../../bug-reports.ts'
 import { type Clock, withDeadline } from '../../../event-loop/clock.ts'
 import { jwtBearerGrant, type OAuth2Grant } from '../../../schema/http-client/oauth2.ts'
 import type { HttpRequest } from '../../network.ts'
@@ -141,7 +142,7 @@ export class TokenSource implements AuthorizationSource {
         ),
       )
     } catch (error) {
-      const message = redact((error as Error).message, secrets)
+      const message = redact(reportIfBug(error, 'OAuth 2'), secrets)
       if (error instanceof TokenRefusal) throw new TokenRefusal(error.code, message)
       throw new Error(message.startsWith('oauth2: ') ? message : `${refusalPrefix}${message}`)
     }

@@ -51,6 +51,8 @@ const maxNames = 100
 export interface LabelComparison {
   /** The labels that have the same value in all alerts. */
   readonly shared: readonly string[]
+  /** All other labels. */
+  readonly differing: readonly string[]
   /**
    * Enough labels to distinguish all alerts. It has `cluster` whenever that differs, because no one knows a cluster by
    * the names of its nodes.
@@ -83,5 +85,5 @@ export function compareLabels(
       .flatMap((some) => [...Map.groupBy(some, (labels) => labels.get(name)).values()])
       .filter((some) => some.length > 1)
   }
-  return { shared, distinguishing: differing.filter((name) => needed.has(name)) }
+  return { shared, differing, distinguishing: differing.filter((name) => needed.has(name)) }
 }

@@ -24,6 +24,9 @@ const maxUrlLength = 8000
 /** With more, the link would take the room of the alerts, and the problem is not that of single instances. */
 const maxSilencedValues = 10
 
+/** How many characters a link has for labels that differ, but are not needed to tell its alerts apart. */
+const maxFurtherLength = 200
+
 /** Returns a link, or none unless the URL is one of the web. */
 export function linkTo(text: Link['text'], url = ''): readonly Link[] {
   if (!isWebUrl(url)) return []
@@ -66,21 +69,27 @@ function isWebUrl(text: string): boolean {
 
 /**
  * Returns the URL of the form for a silence of these alerts. What they share could be a whole namespace, so it also
- * lists the values that distinguish them. Alertmanager's page reads each value as a JSON string, and does not take `+`
+ * lists the values in which they differ. Alertmanager's page reads each value as a JSON string, and does not take `+`
  * for a space (ui/app/src/Utils/Filter.elm).
  */
 export function silenceURL(externalURL: string, alerts: readonly LabelSet[]): string {
   const matcher = (name: string, operator: string, value: string): string =>
     (/[\s{}!=~,\\"'`]/.test(name) ? JSON.stringify(name) : name) + operator + JSON.stringify(value)
   const matchers = Array.from(commonTo(alerts), ([name, value]) => matcher(name, '=', value))
-  // The pod of an exporter may be replaced while the silence lasts.
+  // If the link has no room for all labels, those of the exporter matter least.
   const isLast = (name: string): number => Number(isExporterLabel(name, alerts[0] ?? LabelSet.empty))
   const order = (names: Iterable<string>): readonly string[] =>
     byImportance(names).toSorted((one, other) => isLast(one) - isLast(other))
-  for (const name of alerts.length > 1 ? compareLabels(alerts, order).distinguishing : []) {
+  const { distinguishing, differing } = compareLabels(alerts.length > 1 ? alerts : [], order)
+  let room = maxFurtherLength
+  for (const name of differing) {
     const values = new Set(alerts.map((labels) => labels.get(name)))
-    if (values.size <= maxSilencedValues || name === alertNameLabel)
-      matchers.push(matcher(name, '=~', Array.from(values, quoteMeta).join('|')))
+    if (values.size > maxSilencedValues && name !== alertNameLabel) continue
+    const text = matcher(name, '=~', Array.from(values, quoteMeta).join('|'))
+    const cost = distinguishing.includes(name) ? 0 : text.length
+    if (cost > room) continue
+    room -= cost
+    matchers.push(text)
   }
   return `${externalURL}/#/silences/new?filter=${percentEncoded(`{${matchers.join(',')}}`)}`
 }

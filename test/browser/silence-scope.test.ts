@@ -70,7 +70,7 @@ test.each<[Record<string, string>, object]>([
   await fixture.fire({ labels })
   await using opened = await fixture.open(`/alerts?filter={alertname="${labels.alertname}"}`)
   await opened.page.getByRole('link', { name: 'Silence', exact: true }).click()
-  await save(opened.page, labels.alertname)
+  await save(opened.page, JSON.stringify(other))
   expect(await areSilenced(labels, { ...labels, ...other })).toEqual([true, false])
 })
 

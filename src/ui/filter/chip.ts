@@ -70,15 +70,19 @@ export function parseTyped(typed: string, vocabulary: LabelVocabulary): readonly
 
 /**
  * Like `parseTyped`, for a silence. An unknown word becomes the name of an alert only if it is written like `DiskFull`.
- * A silence for `alertname="db-7"` would look right, and match nothing.
+ * A silence for `alertname="db-7"` would look right, and match nothing. And `db-1` is ambiguous if a ping has that
+ * instance, but an exporter has `db-1:9100`.
  */
 export function parseTypedStrictly(typed: string, vocabulary: LabelVocabulary): readonly Chip[] {
   return parseTyped(typed, vocabulary).map((chip) => {
-    const { name, type, value = '' } = chip.matcher ?? {}
-    const isGuessed = name === 'alertname' && type === '=' && !/alertname|\{/.test(typed)
-    if (!isGuessed || vocabulary.counts(name).has(value) || /^[A-Z](?=.*[a-z])(?=.*[A-Z])[A-Za-z]+$/.test(value))
-      return chip
-    return { text: value, error: t`The label is missing.`, position: undefined }
+    if (chip.matcher?.type !== '=') return chip
+    const { name, value } = chip.matcher
+    const known = vocabulary.counts(name)
+    const isUnclear =
+      name === 'alertname'
+        ? !/alertname|\{/.test(typed) && !known.has(value) && !/^[A-Z](?=.*[a-z])(?=.*[A-Z])[A-Za-z]+$/.test(value)
+        : value === typed.trim() && known.keys().some((other) => other.startsWith(`${value}:`))
+    return isUnclear ? { text: value, error: t`The label is missing.`, position: undefined } : chip
   })
 }
 

@@ -16,8 +16,9 @@ import { RoleNotice } from '../../identity/role-notice.tsx'
 import { useIdentity, useMaySilence } from '../../identity/use-identity.ts'
 import { useServices } from '../../services.tsx'
 import { useMediaQuery } from '../../use-media-query.ts'
-import { chipSetsOf, type DraftErrors, replaceChips, type SilenceDraft } from './draft.ts'
+import { chipSetsOf, type DraftErrors, type SilenceDraft } from './draft.ts'
 import classes from './draft-form.module.css'
+import { ExclusionWarning } from './exclusion-warning.tsx'
 import { DescriptionFields } from './fields/description-fields.tsx'
 import { MatchersField } from './matchers-field.tsx'
 import { needsConfirmation, previewText, previewWarning } from './preview.ts'
@@ -114,6 +115,7 @@ export function DraftForm({ draftState, buttonText, onSave, onCancel, renderTime
         <div className={classes.columns}>
           <div className={classes.matchers}>
             <MatchersField ref={matchersField} draftState={draftState} error={errors.chips} />
+            {isNarrow && <ExclusionWarning draftState={draftState} />}
             <RoleNotice
               silences={chipSetsOf(draft)}
               onRestrict={(needed) => change({ chips: needed.reduce(addChip, draft.chips) })}
@@ -126,14 +128,9 @@ export function DraftForm({ draftState, buttonText, onSave, onCancel, renderTime
           </div>
           <div className={classes.preview}>
             {abovePreview}
-            <PreviewPanel
-              warning={isNarrow ? undefined : warning}
-              preview={preview}
-              past={draftState.past}
-              onRemove={(removed) =>
-                change(replaceChips(draft, (chip) => (removed.some((each) => each === chip.matcher) ? [] : [chip])))
-              }
-            />
+            <PreviewPanel warning={isNarrow ? undefined : warning} preview={preview} past={draftState.past}>
+              {!isNarrow && <ExclusionWarning draftState={draftState} />}
+            </PreviewPanel>
           </div>
         </div>
         <div className={classes.footer} data-submit-bar>

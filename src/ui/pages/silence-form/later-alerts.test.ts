@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readTypedMatchers } from '../../../model/matchers/typed-matchers.ts'
-import { findExcludingMatchers, laterAlertsText } from './later-alerts.ts'
+import { laterAlertsText } from './later-alerts.ts'
 
 const alerts = [
   { alertname: 'Crash', pod: 'cart-0', serial: '0', zone: 'a' },
@@ -17,17 +17,4 @@ test.each([
   ['Crash pod=~cart-0|cart-1 serial=~0|1 zone=a', /combinations .* pod and serial\.$/],
 ])('what %s says about later alerts', (text, sentence) => {
   expect(`${laterAlertsText([readTypedMatchers(text)], alerts)}`).toMatch(sentence)
-})
-
-test.each([
-  ['Crash pod=~cart-.* serial=0 zone=a', '1: serial="0"'],
-  ['Crash pod=~cart-0|cart-2 serial=0 zone=a', '1: serial="0",zone="a"'],
-  ['Crash pod=~cart-.* serial=gone', '3: serial="gone"'],
-  ['Crash pod=cart-0 serial=0', undefined],
-  ['Crash pod=~cart-.*', undefined],
-  ['Crash pod=~cart-0|cart-1 zone=a', undefined],
-  ['pod=~cart-.* zone=a', undefined],
-])('which matchers of %s keep similar alerts out', (text, expected) => {
-  const found = findExcludingMatchers(readTypedMatchers(text), alerts)
-  expect(found && `${found.count}: ${found.matchers}`).toBe(expected)
 })

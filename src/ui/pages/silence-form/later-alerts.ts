@@ -1,5 +1,4 @@
-// Says which later alerts a silence covers, and which it misses. The preview lists only those that fire now. The
-// functions are pure.
+// Says which later alerts a silence covers, because the preview lists only those that fire now. The functions are pure.
 
 import { t } from '@lingui/core/macro'
 import { byImportance } from '../../../model/labels/distinguishing-labels.ts'
@@ -26,7 +25,7 @@ export function laterAlertsText(sets: readonly (readonly Matcher[])[], listed: r
   const patterns = open.flatMap((each) => each.patterns)
   const combined = open.flatMap((each) => each.combined)
   if (unmatched.length > 0) {
-    const names = listNames([...unmatched, ...patterns], 'disjunction')
+    const names = listNames(unmatched, 'disjunction')
     return t`It also silences later alerts that match, even with another ${names}.`
   }
   if (patterns.length > 0) {
@@ -64,37 +63,4 @@ function listNames(names: readonly string[], type: 'conjunction' | 'disjunction'
   const all = byImportance(new Set(names))
   const shown = all.filter((name, index) => index < maxNamedLabels || name === 'severity')
   return shown.length < all.length ? `${shown.join(', ')} ${t`and so on`}` : formatList(shown, type)
-}
-
-/** Matchers that keep out alerts which the user probably means. */
-export interface ExcludingMatchers {
-  readonly matchers: readonly Matcher[]
-  /** How many more alerts the silence would match without them. */
-  readonly count: number
-}
-
-/**
- * Finds the fewest matchers that defeat a pattern or a list. For example, someone widens `pod="cart-0"` to
- * `pod=~"cart-.*"`, but `uid="u0"` still keeps out the same alert of cart-1.
- */
-export function findExcludingMatchers(
-  matchers: readonly Matcher[],
-  alerts: readonly Labels[],
-): ExcludingMatchers | undefined {
-  const wide = matchers.filter(({ type, name }) => type === '=~' && name !== alertNameLabel)
-  // A silence of all alerts of `db-.*` in one cluster was not copied from an alert, so each matcher is intended.
-  if (wide.length === 0 || !matchers.some(({ name }) => name === alertNameLabel)) return undefined
-  const removable = matchers.filter(({ type, name }) => type === '=' && name !== alertNameLabel)
-  const kept = matchers.filter((matcher) => !removable.includes(matcher))
-  const candidates = alerts.filter((labels) => matchesAll(kept, labels))
-  const valuesOf = (labels: Labels): string => JSON.stringify(wide.map(({ name }) => labelOf(labels, name)))
-  const covered = new Set(candidates.filter((labels) => matchesAll(removable, labels)).map(valuesOf))
-  const failing = (labels: Labels): readonly Matcher[] => removable.filter((matcher) => !matchesAll([matcher], labels))
-  const [fewest] = candidates
-    .filter((labels) => !covered.has(valuesOf(labels)))
-    .map(failing)
-    .sort((one, other) => one.length - other.length)
-  if (fewest === undefined) return undefined
-  const gained = candidates.map(failing).filter((own) => own.length > 0 && own.every((each) => fewest.includes(each)))
-  return { matchers: fewest, count: gained.length }
 }

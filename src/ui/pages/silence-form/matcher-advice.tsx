@@ -6,9 +6,11 @@ import { useMemo } from 'react'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { matcherText } from '../../../model/matchers/typed-matchers.ts'
 import { Button } from '../../components/button/button.tsx'
-import { type Chip, chipOf } from '../../filter/chip.ts'
+import { type Chip, chipOf, formatFilters } from '../../filter/chip.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
-import { replaceChips } from './draft.ts'
+import { formatList } from '../../i18n/formats.ts'
+import type { SearchOffer } from './choice/search-offers.ts'
+import { chipSetsOf, replaceChips, type SilenceDraft } from './draft.ts'
 import { laterAlertsText } from './later-alerts.ts'
 import classes from './matchers-field.module.css'
 import { matchersForTypedWord } from './matchers-for-word.ts'
@@ -22,9 +24,7 @@ export function MatcherAdvice({ draftState }: { readonly draftState: DraftState 
   const words = [chips, ...variants]
     .flat()
     .filter(({ text }) => !/[=~{]/.test(text) && known.vocabulary.counts(text).size === 0)
-  const isOfferTaken = offers.some(
-    (offer) => offer.chips.length === chips.length && chips.some(({ text }) => text === String(offer.matcher)),
-  )
+  const isOfferTaken = offers.some((offer) => textOf(offer) === textOf(draft))
   const later = useMemo(() => {
     const listed = preview.matching.length > 0 ? preview.matching : (past?.alerts ?? [])
     return laterAlertsText(
@@ -52,18 +52,27 @@ export function MatcherAdvice({ draftState }: { readonly draftState: DraftState 
       {later !== undefined && words.length === 0 && <p className={classes.note}>{later}</p>}
       {offers.length > 0 && !isOfferTaken && (
         <p className={classes.choices}>
-          {t`For maintenance, you can also cover alerts that do not fire yet:`}
-          {offers.map(({ word, matcher: { name }, chips, ignoresReceiver }) => (
-            <Button key={name} onClick={() => change({ chips, variants: [] })}>
-              {ignoresReceiver
-                ? t`All alerts of the ${name} ${word}, for all receivers`
-                : t`All alerts of the ${name} ${word}`}
+          {t`For maintenance, choose this instead. It covers later alerts too:`}
+          {offers.map((offer) => (
+            <Button key={String(offer.names)} onClick={() => change({ chips: offer.chips, variants: offer.variants })}>
+              {offerText(offer)}
             </Button>
           ))}
         </p>
       )}
     </>
   )
+}
+
+function textOf(draft: Pick<SilenceDraft, 'chips' | 'variants'>): string {
+  return JSON.stringify(chipSetsOf(draft).map(formatFilters))
+}
+
+function offerText({ word, names, ignoresReceiver }: SearchOffer): string {
+  const name = formatList(names, 'disjunction')
+  return ignoresReceiver
+    ? t`All alerts of the ${name} ${word}, for all receivers`
+    : t`All alerts of the ${name} ${word}`
 }
 
 interface LabelQuestionProps {

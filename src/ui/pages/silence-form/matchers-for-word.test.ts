@@ -53,3 +53,11 @@ test.each([
 ])('the labels of %s are %j', (typed, names) => {
   expect(parseTypedStrictly(typed, vocabulary).map(({ matcher }) => matcher?.name)).toEqual(names)
 })
+
+test('a host that is known with and without a port is asked about', () => {
+  const both = new LabelVocabulary(() => [{ instance: 'db-1' }, { instance: 'db-1:9100' }])
+  expect(parseTypedStrictly('db-1', both)).toMatchObject([{ error: 'The label is missing.' }])
+  expect(matchersForTypedWord('db-1', both).join(' ')).toBe(
+    'instance=~"db-1(:[0-9]+)?" instance="db-1" alertname="db-1"',
+  )
+})

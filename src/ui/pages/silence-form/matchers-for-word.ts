@@ -17,17 +17,23 @@ export function matchersForKnownWord(word: string, vocabulary: LabelVocabulary):
   )
 }
 
-/** Returns what a typed word may mean, the most likely first. A healthy `db-7` has the same label as `db-1`. */
-export function matchersForTypedWord(word: string, vocabulary: LabelVocabulary): readonly Matcher[] {
-  const known = matchersForKnownWord(word, vocabulary)
+/** Returns matchers for a word that no alert has. A healthy `db-7` has the same labels as `db-1`. */
+export function matchersForNewWord(word: string, vocabulary: LabelVocabulary): readonly Matcher[] {
   const shapeOf = (value: string): string => (parseHostAddress(value)?.name ?? value).replace(/\d+/g, '0')
   const shape = shapeOf(word)
-  const similar = new Map(valuesByLabel(vocabulary, (value) => shapeOf(value) === shape))
-  const names = [...new Set([...similar.keys(), 'instance', alertNameLabel])]
-  const guesses = names
-    .filter((name) => !known.some((matcher) => matcher.name === name))
-    .flatMap((name) => guessMatchers(name, word, similar.get(name) ?? []))
-  return [...known, ...guesses]
+  const similar = valuesByLabel(vocabulary, (value) => shapeOf(value) === shape)
+  return similar.flatMap(([name, values]) => guessMatchers(name, word, values))
+}
+
+/** Returns what a typed word may mean, the most likely first. */
+export function matchersForTypedWord(word: string, vocabulary: LabelVocabulary): readonly Matcher[] {
+  const exact = valuesByLabel(vocabulary, (value) => value === word).map(([name]) => new Matcher('=', name, word))
+  const known = matchersForKnownWord(word, vocabulary)
+  const found = [...known, ...exact.filter((one) => !known.some((other) => other.equals(one)))]
+  const usual = ['instance', alertNameLabel].flatMap((name) => guessMatchers(name, word, []))
+  for (const guesses of [matchersForNewWord(word, vocabulary), usual])
+    found.push(...guesses.filter(({ name }) => !found.some((each) => each.name === name)))
+  return found
 }
 
 function guessMatchers(name: string, word: string, similar: readonly string[]): readonly Matcher[] {

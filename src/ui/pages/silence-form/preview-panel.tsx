@@ -1,12 +1,11 @@
 // Shows which alerts the silence would suppress now, which it would have covered in the past, and a warning when the
 // user probably does not intend this.
 
-import { plural, t } from '@lingui/core/macro'
+import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { useQueryClient } from '@tanstack/react-query'
-import { useMemo } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import type { WirePastAlerts } from '../../../features/history/schema.ts'
-import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { useAllGroups } from '../../api/queries.ts'
 import {
   AlertSummaryList,
@@ -14,9 +13,7 @@ import {
 } from '../../components/alert-summary-list/alert-summary-list.tsx'
 import { Button } from '../../components/button/button.tsx'
 import { ShortTime } from '../../components/time/times.tsx'
-import { formatList } from '../../i18n/formats.ts'
 import { useServices } from '../../services.tsx'
-import type { ExcludingMatchers } from './later-alerts.ts'
 import { type Preview, pastText, previewText } from './preview.ts'
 import classes from './preview-panel.module.css'
 
@@ -24,10 +21,11 @@ interface PreviewPanelProps {
   readonly warning: string | undefined
   readonly preview: Preview
   readonly past: WirePastAlerts | undefined
-  readonly onRemove: (matchers: readonly Matcher[]) => void
+  /** Further warnings. */
+  readonly children?: ReactNode
 }
 
-export function PreviewPanel({ warning, preview, past, onRemove }: PreviewPanelProps) {
+export function PreviewPanel({ warning, preview, past, children }: PreviewPanelProps) {
   const { clock } = useServices()
   const queries = useQueryClient()
   const { data, isFetching } = useAllGroups()
@@ -45,7 +43,7 @@ export function PreviewPanel({ warning, preview, past, onRemove }: PreviewPanelP
         </p>
         {past !== undefined && <p className={classes.past}>{pastText(past, clock.now())}</p>}
         {warning !== undefined && <p className={classes.warning}>{warning}</p>}
-        {preview.excluding && <Excluding {...preview.excluding} onRemove={onRemove} />}
+        {children}
       </div>
       {data !== undefined && (
         <p className={classes.time}>
@@ -63,20 +61,6 @@ export function PreviewPanel({ warning, preview, past, onRemove }: PreviewPanelP
       <Alerts heading={t`Alerts that it silences`} alerts={preview.matching} extra={preview.extra} />
       <Alerts heading={t`Past alerts that it matches`} alerts={ended} isPast />
     </section>
-  )
-}
-
-function Excluding({ matchers, count, onRemove }: ExcludingMatchers & Pick<PreviewPanelProps, 'onRemove'>) {
-  const texts = formatList(matchers.map(String))
-  const names = formatList(matchers.map(({ name }) => name))
-  return (
-    <p className={classes.warning}>
-      {plural(count, {
-        one: `# similar alert is not silenced because of ${texts}.`,
-        other: `# similar alerts are not silenced because of ${texts}.`,
-      })}{' '}
-      <Button onClick={() => onRemove(matchers)}>{t`Remove ${names}`}</Button>
-    </p>
   )
 }
 

@@ -11,7 +11,7 @@ import { rankOf, severityOf } from '../../alerts/severity.ts'
 import { matchesAll } from '../../filter/labels.ts'
 import { formatList } from '../../i18n/formats.ts'
 import { alertCountText } from '../../i18n/terms.ts'
-import { type ExcludingMatchers, findExcludingMatchers } from './later-alerts.ts'
+import { type ExcludingMatchers, findExcludingMatchers } from './excluding-matchers.ts'
 
 export interface Preview {
   /** The matchers of each silence that has some. */
@@ -20,6 +20,8 @@ export interface Preview {
   readonly matching: readonly WireAlert[]
   /** Those of them that the user has not chosen. */
   readonly extra: ReadonlySet<WireAlert>
+  /** Number of chosen alerts that fire, and that no silence matches. */
+  readonly omitted: number
   readonly excluding: ExcludingMatchers | undefined
   /** The alerts that only the edited silence suppresses, and that it would no longer match. */
   readonly released: readonly WireAlert[]
@@ -55,6 +57,9 @@ export function createPreview(
     sets,
     matching: [...new Set([...extra, ...matching])],
     extra,
+    omitted: chosen
+      ? alerts.filter(({ fingerprint }) => fingerprints.has(fingerprint)).length - (matching.length - extra.size)
+      : 0,
     excluding:
       sets.length === 1
         ? findExcludingMatchers(
@@ -108,12 +113,17 @@ const minBroadShare = 1 / 3
 
 /** Returns a warning when the silence probably suppresses more or fewer alerts than the user intends. */
 export function previewWarning(preview: Preview, misspelled: readonly Matcher[] = []): string | undefined {
-  const { sets, matching, total, released } = preview
+  const { sets, matching, total, released, omitted } = preview
   if (sets.length === 0) return undefined
   if (matchesEverything(preview)) return t`Matches every alert, including future ones. No notifications would be sent.`
   if (misspelled.length > 0) return t`Check the spelling of ${formatList(misspelled.map(matcherText), 'conjunction')}.`
   if (released.length > 0)
     return plural(released.length, { one: '# alert loses its silence.', other: '# alerts lose their silence.' })
+  if (omitted > 0)
+    return plural(omitted, {
+      one: '# alert that you chose is not silenced.',
+      other: '# alerts that you chose are not silenced.',
+    })
   if (total > 1 && matching.length === total) return t`These are all firing alerts. Add a matcher to silence fewer.`
   if (matching.length >= minBroadCount && matching.length > total * minBroadShare)
     return t`These are ${Math.round((matching.length / total) * 100)} % of all firing alerts. Add a matcher to silence fewer.`

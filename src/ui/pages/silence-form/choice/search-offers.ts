@@ -1,19 +1,19 @@
 // A silence of a search covers only the alerts that it has found. Someone who has searched for a host before its reboot
 // also means its later alerts, so the form offers that. The function is pure.
 
-import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import { addChip, type Chip, chipOf } from '../../../filter/chip.ts'
 import type { Labels } from '../../../filter/labels.ts'
 import { LabelVocabulary } from '../../../filter/vocabulary.ts'
 import type { AlertsView } from '../../alerts/alerts-view.ts'
-import { matchersForKnownWord } from '../matchers-for-word.ts'
+import { matchersForKnownWord, matchersForNewWord } from '../matchers-for-word.ts'
 
 export interface SearchOffer {
   readonly word: string
-  /** What replaces the search. */
-  readonly matcher: Matcher
-  /** That matcher, and those of the view's filter. */
+  /** The labels in which the word is matched. Each takes a silence of its own. */
+  readonly names: readonly string[]
+  /** As in a draft. They include the view's filter. */
   readonly chips: readonly Chip[]
+  readonly variants: readonly (readonly Chip[])[]
   /** True if the view has only one receiver's alerts, which no matcher can say. */
   readonly ignoresReceiver: boolean
 }
@@ -24,10 +24,19 @@ export function searchOffers(
   listed: readonly Labels[],
 ): readonly SearchOffer[] {
   if (word === '') return []
-  return matchersForKnownWord(word, new LabelVocabulary(() => listed)).map((matcher) => ({
-    word,
-    matcher,
-    chips: addChip(chips, chipOf(matcher)),
-    ignoresReceiver: receiver !== '',
+  const vocabulary = new LabelVocabulary(() => listed)
+  const known = matchersForKnownWord(word, vocabulary)
+  // A search for the healthy db-1 finds the alerts of db-12.
+  const matchers = known.length > 0 ? known : matchersForNewWord(word, vocabulary).slice(0, 1)
+  const common = { word, ignoresReceiver: receiver !== '' }
+  const offers = matchers.map((each) => ({
+    ...common,
+    names: [each.name],
+    chips: addChip(chips, chipOf(each)),
+    variants: [],
   }))
+  if (matchers.length < 2) return offers
+  // A node of Kubernetes is the `node` of some alerts, and the `instance` of others.
+  const variants = matchers.map((each) => [chipOf(each)])
+  return [{ ...common, names: matchers.map(({ name }) => name), chips, variants }, ...offers]
 }

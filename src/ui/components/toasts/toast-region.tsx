@@ -8,7 +8,7 @@ import {
   UNSTABLE_ToastRegion,
 } from 'react-aria-components'
 import { useServices } from '../../services.tsx'
-import { Button, buttonClass } from '../button/button.tsx'
+import { Button } from '../button/button.tsx'
 import classes from './toast-region.module.css'
 
 export function ToastRegion() {
@@ -19,12 +19,10 @@ export function ToastRegion() {
         const { text, isFailure, action, link } = toast.content
         return (
           <Toast toast={toast} aria-label={text} className={classes.toast ?? ''} data-failure={isFailure}>
-            <ToastContent className={classes.text}>{text}</ToastContent>
-            {link !== undefined && (
-              <a className={buttonClass('text')} href={link.href}>
-                {link.label}
-              </a>
-            )}
+            <ToastContent className={classes.text}>
+              {text}
+              {link !== undefined && <a href={link.href}>{link.label}</a>}
+            </ToastContent>
             {action !== undefined && (
               <Button
                 variant="text"

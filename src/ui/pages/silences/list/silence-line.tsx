@@ -64,11 +64,6 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
                 <SilenceComment text={silence.comment} />
               </span>
               <small className="quiet">{silence.createdBy}</small>
-              {scheduleId !== undefined && (
-                <small>
-                  <Repetition id={scheduleId} />
-                </small>
-              )}
             </>
           }
           state={<TimeLeft item={item} />}
@@ -90,7 +85,13 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
       <div className={`${card.part} ${classes.end}`} data-last={props.isLast} {...part}>
         <CardLine
           text={<LabelTags labels={isOpen ? tags : tags.slice(0, maxTags)} />}
-          state={null}
+          state={
+            scheduleId !== undefined && (
+              <span className={classes.repetition}>
+                <Repetition id={scheduleId} />
+              </span>
+            )
+          }
           actions={<small className="quiet">{notes.filter(Boolean).join(' · ')}</small>}
           onClick={toggle}
         >

@@ -1,5 +1,14 @@
 import { execFile } from 'node:child_process'
-import { chmodSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  chmodSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { open } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { promisify } from 'node:util'
@@ -159,7 +168,7 @@ describe('a disk on which writes fail', () => {
         /cannot write .*silences\.db: .*make .* a directory that this process may write to/,
       ),
     })
-    rmSync(wal)
+    unlinkSync(wal)
     await table.put([note('b')])
     expect(table.all()).toEqual([note('b')])
     expect(storage.problem).toBeUndefined()
@@ -172,13 +181,13 @@ describe('a disk on which writes fail', () => {
     // Without a write-ahead log the file can be read, but not written.
     const walFile = directory.file('silences.db-wal')
     const wal = readFileSync(walFile)
-    rmSync(walFile)
+    unlinkSync(walFile)
     symlinkSync('/nowhere/wal', walFile)
     await using storage = await directory.open()
     expect(storage.problem).toBeDefined()
     await expect(directory.notes(storage).put([note('a')])).rejects.toMatchObject({ code: 'unwritable' })
 
-    rmSync(walFile)
+    unlinkSync(walFile)
     writeFileSync(walFile, wal)
     const found: Note[] = []
     const table = directory.notes(storage, {

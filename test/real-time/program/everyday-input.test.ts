@@ -101,7 +101,7 @@ describe('a request', () => {
     ],
     ['annotations', 1000, (length) => annotated(Object.fromEntries(Array.from({ length }, (_, n) => [`a${n}`, 'x'])))],
     ['characters of annotations', 1_000_000, (count) => annotated({ a: 'x'.repeat(count - 1) })],
-    ['filters', 1000, (count) => fetch(`${router.url}/api/v2/alerts?${'filter=a=b&'.repeat(count)}`)],
+    ['filters', 10_000, (count) => fetch(`${router.url}/api/v2/alerts?${'filter=a=b&'.repeat(count)}`)],
   ])('has a limit for the %s', async (_, limit, send) => {
     expect((await send(limit)).status).toBe(200)
     const refused = await send(limit + 1)

@@ -123,6 +123,12 @@ export const dataMeanings: readonly { title: string; type: GoType; meanings: Rea
 export const functionMeanings: Readonly<Record<string, readonly [meaning: string, example?: string]>> = {
   and: ['The first argument that is empty or false. If there is none, the last argument.', 'and "a" "b"'],
   or: ['The first argument that is not empty or false. Use it for a default value.', 'or "" "unknown"'],
+  default: [
+    own('The second argument, or the first if the second is empty, as in `.Labels.team | default "ops"`.'),
+    'default "ops" ""',
+  ],
+  add: [own('The sum of whole numbers. As in Helm, a text that is not a whole number counts as 0.'), 'add 1 "2"'],
+  sub: [own('The first whole number minus the second, as in `sub (len .Alerts) 3`.'), 'sub 5 3'],
   not: ['Whether the argument is empty or false.', 'not ""'],
   eq: ['Whether the first argument equals one of the others.', 'eq "b" "a" "b"'],
   ne: ['Whether two values differ.', 'ne "a" "b"'],

@@ -5,12 +5,12 @@ import { nearestName } from '../../model/nearest-name.ts'
 import type { TemplateSet } from '../../platform/template/template-set.ts'
 
 const fromRules = 'It exists only in alerting rules. Use it in an annotation of the rule, and the annotation here.'
-const arithmetic = 'Templates cannot calculate. Let the alerting rule do it, and put the result into an annotation.'
+const arithmetic =
+  'Templates have only add and sub. Let the alerting rule calculate, and put the result into an annotation.'
 
 /** Functions that other programs have, and what to use instead. */
 const foreignFunctions: Readonly<Record<string, string>> = {
   markdown: 'It exists only in bridges such as prometheus-webhook-dingtalk. Write the markup of the service itself.',
-  default: 'Use or: {{ or .CommonLabels.team "unknown" }}.',
   coalesce: 'Use or: {{ or .CommonLabels.team "unknown" }}.',
   ternary: 'Use {{ if … }}…{{ else }}…{{ end }}.',
   replace: 'Use reReplaceAll: {{ reReplaceAll "pattern" "replacement" .CommonLabels.team }}.',
@@ -23,8 +23,6 @@ const foreignFunctions: Readonly<Record<string, string>> = {
   trim: 'Use trimSpace.',
   quote: 'Use {{ printf "%q" .CommonLabels.team }}.',
   env: 'Templates cannot read environment variables.',
-  add: arithmetic,
-  sub: arithmetic,
   mul: arithmetic,
   div: arithmetic,
   humanize: fromRules,

@@ -29,9 +29,10 @@ const now = Date.UTC(2026, 0, 1)
 
 describe('rendered as text', () => {
   // Since 0.35, join takes any list, and has its own error for other values: see functions.test.ts.
-  const cases = recorded.cases.filter(
-    ({ text, error }) => !(text.startsWith('{{ join "," ') && error?.includes('[]string')),
-  )
+  // Only Tocsin has `default` and `add`: see sprig-functions.test.ts.
+  const cases = recorded.cases
+    .filter(({ text }) => !['{{ default 1 2 }}', '{{ add 1 2 }}'].includes(text))
+    .filter(({ text, error }) => !(text.startsWith('{{ join "," ') && error?.includes('[]string')))
   test.each(cases)('$data: $text', ({ text, data: name, output, error }) => {
     expect(outcome(() => templates.renderText(text, data[name as DataName], now))).toEqual(
       error === undefined ? { output } : { error },

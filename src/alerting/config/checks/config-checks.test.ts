@@ -300,14 +300,14 @@ const templates: readonly Row[] = [
   ],
   [
     'a function of Helm',
-    inSlack('"{{ .Status | default 1 }}"'),
-    '7:25: this template fails: function "default" not defined. Use or: {{ or .CommonLabels.team "unknown" }}.',
+    inSlack('"{{ .Status | coalesce 1 }}"'),
+    '7:25: this template fails: function "coalesce" not defined. Use or: {{ or .CommonLabels.team "unknown" }}.',
   ],
   [
     'a function that exists nowhere',
     inSlack('"{{ frobnicate }}"'),
     expect.stringMatching(
-      /^7:15: this template fails: function "frobnicate" not defined\. The functions are: addDuration, and, append, .* urlquery\.$/,
+      /^7:15: this template fails: function "frobnicate" not defined\. The functions are: add, addDuration, and, append, .* urlquery\.$/,
     ) as string,
   ],
   [

@@ -1,4 +1,4 @@
-// All functions that a template can call: Go's own, and Alertmanager's from template/template.go.
+// All functions that a template can call: Go's own, Alertmanager's from template/template.go, and three of Sprig's.
 
 import { sprint, sprintf, sprintln } from '../../../formats/go/format/printf.ts'
 import { isTrue, unwrapped } from '../../../formats/go/value/inspect-value.ts'
@@ -7,6 +7,7 @@ import { comparisons } from './comparison.ts'
 import { escaping } from './escaping.ts'
 import { indexing } from './indexing.ts'
 import { regexpFunctions } from './regexp-functions.ts'
+import { sprigFunctions } from './sprig-functions.ts'
 import { textFunctions } from './text-functions.ts'
 import { timeFunctions } from './time-functions.ts'
 
@@ -47,6 +48,7 @@ export function templateFunctions(): ReadonlyMap<string, GoFunction> {
       ...textFunctions,
       ...regexpFunctions(),
       ...timeFunctions(),
+      ...sprigFunctions,
     }),
   )
 }

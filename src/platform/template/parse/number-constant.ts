@@ -68,7 +68,7 @@ function fitsInt(value: bigint): boolean {
 }
 
 /** Parses an integer with the syntax of Go: 10, 0x1f, 0o17, 017, 0b11, 1_000. */
-function parseInteger(text: string): bigint | undefined {
+export function parseInteger(text: string): bigint | undefined {
   const [, sign = '', digits = ''] = /^([+-]?)(.*)$/s.exec(text) ?? []
   const plain = withoutUnderscores(digits)
   if (plain === undefined) return undefined

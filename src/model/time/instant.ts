@@ -32,6 +32,8 @@ export const day: Duration = 24 * hour
 export interface Timestamp {
   readonly at: Instant
   readonly text: string
+  /** Present if the offset in `text` is that of this machine's zone, so that templates can print `CET`. Not stored. */
+  readonly isLocal?: true
 }
 
 /** Go's zero time. In notifications, Alertmanager prints it as the end of a firing alert. */

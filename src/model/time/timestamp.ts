@@ -114,6 +114,13 @@ export function timestampOf(at: Instant): Timestamp {
   return { at, text: `${day}T${time}${fractionText(fraction)}Z` }
 }
 
+/** Like `timestampOf`, but in the time zone of this machine, as Go's time.Now. */
+export function localTimestampOf(at: Instant): Timestamp {
+  const minutes = -Math.round(new Date(at).getTimezoneOffset())
+  if (minutes === 0) return timestampOf(at)
+  return { at, text: timestampOf(at + minutes * 60_000).text.slice(0, -1) + zoneText(minutes), isLocal: true }
+}
+
 /**
  * Formats a timestamp for the API: with exactly three fraction digits, truncated, and with the same zone offset as in
  * `timestamp.text`.

@@ -1,6 +1,7 @@
 // Converts the contents of a notification to the data of a template.
 
 import { GoTime } from '../../formats/go/time/go-time.ts'
+import { Zone } from '../../formats/go/time/zone.ts'
 import {
   GoMap,
   type MapEntries,
@@ -13,6 +14,7 @@ import {
 import type { AlertStatus } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { MessageAlert } from '../../model/message/outline.ts'
+import type { Timestamp } from '../../model/time/instant.ts'
 import { type DataExtensions, Extended } from './data-extensions.ts'
 import { alertsType, alertType, dataType, kvType } from './data-types.ts'
 
@@ -37,6 +39,7 @@ export function templateData(
   options: { readonly areRouteLabelsRendered: boolean } = { areRouteLabelsRendered: true },
 ): Pointer {
   const { receiver, status, reason, groupLabels, commonLabels, commonAnnotations, routeLabels, externalURL } = data
+  const local = Zone.local()
   return new Pointer(
     new Extended(
       dataType,
@@ -45,7 +48,7 @@ export function templateData(
         status,
         new Slice(
           alertsType,
-          data.alerts.map((each) => alertValue(each, externalURL)),
+          data.alerts.map((each) => alertValue(each, externalURL, local)),
         ),
         reason,
         kv(groupLabels),
@@ -83,20 +86,24 @@ export function fieldOf({ type, values }: StructValue, name: string): Value {
   return values[type.fields?.findIndex((field) => field.name === name) ?? -1]
 }
 
-function alertValue({ status, alert, isNew }: MessageAlert, externalURL: string): Struct {
+function alertValue({ status, alert, isNew }: MessageAlert, externalURL: string, local: Zone): Struct {
   return new Extended(
     alertType,
     [
       status,
       kv(alert.labels),
       kv(alert.annotations),
-      GoTime.from(alert.startsAt),
-      GoTime.from(alert.endsAt),
+      timeValue(alert.startsAt, local),
+      timeValue(alert.endsAt, local),
       alert.generatorURL,
       alert.labels.fingerprint,
     ],
     { status, alert, isNew, externalURL },
   )
+}
+
+function timeValue(timestamp: Timestamp, local: Zone): GoTime {
+  return timestamp.isLocal ? GoTime.from(timestamp).in(local) : GoTime.from(timestamp)
 }
 
 /** A label set with more labels than this is converted to a Map, because a LabelSet searches the list of its names. */

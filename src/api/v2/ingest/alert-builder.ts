@@ -8,7 +8,7 @@ import type { LabelSetParser } from '../../../model/labels/label-set-parser.ts'
 import { StringInterner } from '../../../model/labels/string-interner.ts'
 import { isValidLabelName, type MatcherMode } from '../../../model/matchers/matcher-parser.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
-import { timestampOf } from '../../../model/time/timestamp.ts'
+import { localTimestampOf } from '../../../model/time/timestamp.ts'
 import type { ApiDeps } from '../../api-deps.ts'
 import { jsonLimits } from '../json-body.ts'
 import type { PostedAlert } from './posted-alert-parser.ts'
@@ -56,8 +56,8 @@ export class AlertBuilder {
    * api/v2/api.go.
    */
   build(posted: readonly PostedAlert[], { now, resolveTimeout }: IngestContext): BuiltAlerts {
-    const receivedAt = timestampOf(now)
-    const timeoutAt = timestampOf(now + resolveTimeout)
+    const receivedAt = localTimestampOf(now)
+    const timeoutAt = localTimestampOf(now + resolveTimeout)
     const valid: Alert[] = []
     const errors: string[] = []
     let firing = 0

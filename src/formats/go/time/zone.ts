@@ -31,6 +31,15 @@ export class Zone {
     return new Zone(name, () => state)
   }
 
+  /** Returns the zone of this machine. It is loaded at its first use, because that takes a millisecond. */
+  static local(): Zone {
+    let loaded: Zone | undefined
+    return new Zone('Local', (seconds) => {
+      loaded ??= Zone.load('Local')
+      return loaded.at(seconds)
+    })
+  }
+
   /** Returns a zone by name, like Go's time.LoadLocation. Throws an Error with Go's message for an unknown name. */
   static load(name: string): Zone {
     const location = Location.parse(name)

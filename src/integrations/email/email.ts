@@ -5,6 +5,7 @@ import { randomBytes } from 'node:crypto'
 import { hostname } from 'node:os'
 import { connectionRatePause } from '../../model/longest-waits.ts'
 import { markups } from '../../model/message/markup.ts'
+import type { Outline } from '../../model/message/outline.ts'
 import type { Deferral } from '../../model/notification.ts'
 import { reportIfBug } from '../../platform/bug-reports.ts'
 import { abortReason } from '../../platform/network/abort-reason.ts'
@@ -114,7 +115,7 @@ const readableText = '{{ template "tocsin.message" . }}'
 /** Renders the mail for a notification. Throws an IntegrationError if a template fails or an address is invalid. */
 export function buildMail(input: RequestInput<EmailConfig>, metadata: MailMetadata): OutgoingMail {
   const { config, delivery } = input
-  const payload = payloadOf(input)
+  const payload = withLinkToAlerts(payloadOf(input))
   const render = optionRenderer(input, payload)
   const inHtml: Payload = {
     ...payload,
@@ -144,6 +145,15 @@ export function buildMail(input: RequestInput<EmailConfig>, metadata: MailMetada
     metadata,
   )
   return { from: sender, to, data }
+}
+
+/** Other messages link to the web page only if they lack room. A notice has a link of its own. */
+function withLinkToAlerts(payload: Payload): Payload {
+  const outline = (): Outline => {
+    const { links, overview, ...rest } = payload.outline()
+    return { ...rest, links: links.some(({ text }) => text === 'Open') ? links : [...links, ...overview], overview: [] }
+  }
+  return { ...payload, outline }
 }
 
 /**

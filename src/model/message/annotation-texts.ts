@@ -5,14 +5,15 @@ import type { LabelSet } from '../labels/label-set.ts'
 import { isLinkAnnotation } from './links.ts'
 
 /**
- * Returns the sentences, and then each other annotation as `name: value`. Grafana's internal ones, such as
- * `__values__`, come last. Links, and the annotations that Tocsin has added, are said in another way.
+ * Returns the sentences, and then each other annotation as `name: value`. Of Grafana's internal ones, only
+ * `__values__` is kept, in last place, because it has the measured values. Links, and the annotations that Tocsin has
+ * added, are said in another way.
  */
 export function textsOf(annotations: LabelSet): readonly string[] {
   const read = (name: string): string => annotations.get(name).trim()
   const others = annotations.names
     .filter((name) => !sentenceNames.includes(name) && !name.startsWith('tocsin_') && read(name) !== '')
-    .filter((name) => !isLinkAnnotation(name, annotations))
+    .filter((name) => !isLinkAnnotation(name, annotations) && (name === '__values__' || !/^__\w+__$/.test(name)))
     .sort((one, other) => Number(isInternal(one)) - Number(isInternal(other)))
   return [...sentencesOf(annotations), ...others.map((name) => `${name}: ${read(name)}`)]
 }

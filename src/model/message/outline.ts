@@ -2,6 +2,7 @@
 // what to click. All texts are plain, and may be of any length. title.ts, outline-text.ts and the mail word it. The
 // functions are pure.
 
+import { quoteMeta } from '../../formats/go/text/quote-meta.ts'
 import type { Location } from '../../formats/go/time/location.ts'
 import { type Alert, type AlertStatus, hasExpired } from '../alert.ts'
 import type { DeliveryPath } from '../delivery-path.ts'
@@ -171,7 +172,7 @@ export function outlineOf(source: OutlineSource): Outline {
     sections,
     labels: withoutSeverity(naming.shared),
     links,
-    overview: linkTo('All alerts', `${externalURL}/#/alerts?receiver=${percentEncoded(receiver)}`),
+    overview: linkTo('All alerts', `${externalURL}/#/alerts?receiver=${percentEncoded(quoteMeta(receiver))}`),
     entryOf(alert, change) {
       const entry = entries.get(alert) ?? describe(alert, change)
       entries.set(alert, entry)

@@ -243,3 +243,31 @@ test.each([
   const alerts = [deliveredAlert({ alertname: 'Down' }, { endsAt: resolvedAt })]
   expect((await sendWithExample(name, { ...delivery(1), alerts })).body).toContain(`olor":${color}`)
 })
+
+describe('a mail', () => {
+  const disks = (more = {}) =>
+    ['db-1', 'db-2'].map((instance) => deliveredAlert({ alertname: 'Disk', instance, job: 'node' }, more))
+
+  test.each([{}, { endsAt: resolvedAt }])('links to its alerts in both parts: %j', async (more) => {
+    const mail = { ...readable([]), ...deliveryOf(disks(more), { receiver: 'db (eu)' }), acknowledgeURL: undefined }
+    const parts = decodedMail(await sendWithExample('email', mail))
+    expect(parts.match(/#\/alerts\?[^\s"]*/g)).toEqual(Array(2).fill('#/alerts?receiver=db%20%5C%28eu%5C%29'))
+  })
+
+  test('does not repeat the labels of its headings', async () => {
+    const text = mailHtml(await sendWithExample('email', readable(disks())))
+    expect(text.match(/\b(?:alertname|instance|job)=\S+/g)).toEqual(['job=node'])
+  })
+})
+
+test.each(['email', 'slack'])("of Grafana's internal annotations, %s has only the values", async (name) => {
+  const annotations = { __orgId__: '1', __value_string__: "[ var='A' value=97 ]", __values__: '{"A":97}' }
+  const sent = await sendWithExample(name, readable([deliveredAlert({ alertname: 'Disk' }, { annotations })]))
+  expect(new Set(decodedMail(sent).match(/__\w+__/g))).toEqual(new Set(['__values__']))
+})
+
+test('a text is not cut inside a URL', async () => {
+  const annotations = { logs: `https://logs.example/${'x'.repeat(1500)}` }
+  const { form } = await sendWithExample('pushover', readable([deliveredAlert({ alertname: 'Disk' }, { annotations })]))
+  expect(form.message).toContain('logs: ...')
+})

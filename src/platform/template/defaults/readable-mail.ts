@@ -47,7 +47,7 @@ function write(part: Part, outline: Outline): string {
     case 'text':
       return lines(part.text, part.max)
     case 'label':
-      return escapeHtml(oneLine(part.label.pair, room))
+      return part.label.isRepeated ? '' : escapeHtml(oneLine(part.label.pair, room))
     case 'link': {
       const isMain = part.link.text === 'Acknowledge' || part.link.text === 'Open'
       return anchor(part.link, isMain ? `style="${styles.mainPill}"` : `class="pill" style="${styles.pill}"`)
@@ -67,7 +67,7 @@ function alertHtml({ name, severity, time, answer, details }: Entry, maxTextLeng
   const color = severityColors[levelOf(rankOfValue(severity))]
   const chip =
     severity && `<span style="${styles.chip};background-color:${color}">${escapeHtml(oneLine(severity, 20))}</span> `
-  const pairs = labels.map(({ pair }) => pair).join(', ')
+  const pairs = labels.flatMap(({ pair, isRepeated }) => (isRepeated ? [] : pair)).join(', ')
   const facts = [joined([time, answer], ' · '), pairs].map((text) => escapeHtml(oneLine(text, maxTextLength)))
   const anchors = links.map((link) => anchor(link, `class="link" style="${styles.action}"`)).join(' · ')
   return (

@@ -2,9 +2,11 @@
 // @module-tag prometheus
 
 import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, test, vi } from 'vitest'
+import { codeBlocks } from '../../support/markdown.ts'
 import { routerUnderTest, startRouter } from '../../support/processes/alert-router.ts'
 import { freePort } from '../../support/processes/free-port.ts'
 import { startPrometheus, startPrometheusWith } from '../../support/processes/prometheus.ts'
@@ -150,4 +152,43 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}', send_resolved:
   const [earlier, later] = sink.arrivals.map(({ payload }) => payload)
   expect(later).toMatchObject({ status: 'firing', groupKey: earlier?.groupKey })
   expect(later?.alerts[0]?.startsAt).not.toBe(earlier?.alerts[0]?.startsAt)
+})
+
+test("the guide's relabelling lets a host inhibit alerts that have it in another label", async () => {
+  const blocks = codeBlocks(readFileSync('docs/guides/noisy-alerts.md', 'utf8'))
+  const [relabelling, inhibition] = ['alerting:', 'inhibit_rules:'].map(
+    (key) => blocks.find(({ text }) => text.startsWith(key))?.text,
+  )
+  await using scratch = await scratchDirectory()
+  await using sink = await openWebhookSink()
+  const configFile = await scratch.write(
+    'alertmanager.yml',
+    `${inhibition}route: { receiver: hook, group_wait: 3s }
+receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]`,
+  )
+  await using router = await startRouter(routerUnderTest, { configFile, directory: scratch.path })
+  const rules = [
+    ['HostDown', { instance: 'db-1:9100', severity: 'critical' }],
+    ['HostDown', { severity: 'critical' }],
+    ['OtherExporter', { instance: 'db-1:9187' }],
+    ['PodOnHost', { instance: '10.0.0.1:8080', node: 'db-1' }],
+    ['PodElsewhere', { instance: 'db-1:8080', node: 'db-2' }],
+    ['OtherHost', { instance: 'db-10:9100' }],
+    ['NoHost', {}],
+  ].map(([alert, labels]) => ({ alert, expr: 'vector(1)', labels: { severity: 'warning', ...(labels as object) } }))
+  await scratch.write('rules.yml', JSON.stringify({ groups: [{ name: 'e2e', rules }] }))
+  const file = await scratch.write(
+    'prometheus.yml',
+    `global: { evaluation_interval: 1s }
+rule_files: [rules.yml]
+${relabelling}  alertmanagers: [{ static_configs: [{ targets: ['${new URL(router.url).host}'] }] }]`,
+  )
+  await using _prometheus = await startPrometheusWith(file, await freePort())
+  const listed = async (query: string) =>
+    (await (await fetch(`${router.url}/api/v2/alerts?${query}`)).json()) as { labels: { alertname: string } }[]
+  await vi.waitFor(async () => expect(await listed('')).toHaveLength(rules.length), { timeout: 60_000, interval: 200 })
+  expect((await listed('active=false')).map(({ labels }) => labels.alertname).sort()).toEqual([
+    'OtherExporter',
+    'PodOnHost',
+  ])
 })

@@ -11,5 +11,4 @@ receivers:
         http_config:
           authorization:
             credentials_file: /etc/tocsin/secrets/webhook-token
-        max_alerts: 100
         timeout: 10s

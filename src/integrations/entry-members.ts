@@ -38,6 +38,6 @@ export const timeoutMember = member(
 
 export const maxAlertsMember = member(
   integer({ minimum: 0 }),
-  'Maximum number of alerts in one notification. 0 means no limit.',
+  'Maximum number of alerts in one notification. New alerts are kept first, and then resolved ones. 0 means no limit.',
   { always: true },
 )

@@ -25,6 +25,7 @@ import type { EntryConfig } from './entry-members.ts'
 import type { MailTransport } from './mail.ts'
 import { readOptionFile } from './read-option-file.ts'
 import { integrations } from './registry.ts'
+import { selectAlerts } from './rendering/payload.ts'
 import { budgetFor, type CreateRenderers } from './rendering/renderers.ts'
 import { AttemptSecrets } from './secrets/attempt-secrets.ts'
 import { PayloadRedactor } from './secrets/payload-redactor.ts'
@@ -202,7 +203,7 @@ interface Observed {
   readonly secrets: AttemptSecrets
   readonly trace: AttemptTrace | undefined
   sent: Pick<HttpRequest, 'body' | 'secrets'>
-  /** The fingerprints of the alerts that the message has room for. Undefined if it has no size limit. */
+  /** The fingerprints of the alerts that the message has room for. Undefined if no size limit was reached. */
   fitting?: ReadonlySet<string>
 }
 
@@ -252,7 +253,6 @@ async function sendOrShorten<C extends EntryConfig, G, M>(bound: Bound<C, G, M>,
 
 async function makeAttempt<C extends EntryConfig, G, M>(bound: Bound<C, G, M>, call: Call): Promise<AttemptResult> {
   const { entry, context, service, payloads } = bound
-  const { alerts } = call.delivery
   const secrets = new AttemptSecrets([entry.config, context.secrets])
   const observed: Observed = { secrets, trace: context.traceAttempt?.(call.delivery, entry.name), sent: {} }
   const result = await settled(() => composeAndSend(bound, call, observed))
@@ -261,12 +261,16 @@ async function makeAttempt<C extends EntryConfig, G, M>(bound: Bound<C, G, M>, c
   const payload = body && { payload: () => payloads.redact(body, [...secrets.read, ...others]) }
   const redacted = secrets.redact(result)
   trace?.end(redacted)
-  const leftOut = fitting
-    ? alerts.filter(({ labels }) => !fitting.has(labels.fingerprint))
-    : alerts.slice(entry.config.maxAlerts || alerts.length)
+  const leftOut = leftOutAlerts(call.delivery, fitting, entry.config.maxAlerts)
   // A file with a URL may contain a template too.
   const isOwnPause = 'after' in result && (service?.isTemplated || [...secrets.read].some(isTemplate))
   return { ...redacted, ...payload, ...(leftOut.length > 0 && { leftOut }), ...(isOwnPause && { isOwnPause }) }
+}
+
+function leftOutAlerts(delivery: Delivery, fitting: Observed['fitting'], maxAlerts = 0): readonly Alert[] {
+  if (fitting === undefined && maxAlerts === 0) return []
+  const kept = fitting ?? new Set(selectAlerts(delivery, maxAlerts).alerts.map(({ alert }) => alert.labels.fingerprint))
+  return delivery.alerts.filter(({ labels }) => !kept.has(labels.fingerprint))
 }
 
 async function composeAndSend<C extends EntryConfig, G, M>(bound: Bound<C, G, M>, call: Call, observed: Observed) {

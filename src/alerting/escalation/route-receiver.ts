@@ -94,7 +94,9 @@ export class RouteReceiver {
         const status = deliveryStatusOf(alert.labels)
         return (
           !activity?.latest &&
-          (!hasCurrentEpisode(status) || (status.state === 'named' && this.#isStale(status, alert)))
+          (status.state === 'none' ||
+            !hasCurrentEpisode(status) ||
+            (status.state !== 'held' && this.#isStale(status, alert)))
         )
       }),
     )

@@ -11,6 +11,8 @@ import { readWebhookUrl } from '../http/webhook-url.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer, renderRunes } from '../rendering/option-renderer.ts'
 import { moodOf, payloadOf } from '../rendering/payload.ts'
+import { renderWithin } from '../rendering/render-within.ts'
+import { codePoints } from '../rendering/truncate.ts'
 import { type DiscordConfig, discordConfig } from './schema.ts'
 
 /** Discord's limits, in characters. */
@@ -31,7 +33,11 @@ export async function discordRequest(input: RequestInput<DiscordConfig>): Promis
   const payload = { ...payloadOf(input), markup: markups.discord }
   const render = optionRenderer(input, payload)
   const title = renderRunes(render, ['title', config.title], maxLength.title)
-  const description = renderRunes(render, ['message', config.message], maxLength.message)
+  const description = renderWithin(input, payload, {
+    option: 'message',
+    template: config.message,
+    limit: codePoints(maxLength.message),
+  })
   const content = renderRunes(render, ['content', config.content], maxLength.content)
   return postJson(withWait(await readWebhookUrl(input)), {
     content,

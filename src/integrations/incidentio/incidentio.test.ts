@@ -42,11 +42,16 @@ async function sent(sizes: readonly number[], yaml = `{${url}}`) {
 }
 
 test.each([
-  ['a small body', [10, 10, 10], 3],
-  ['a body above the limit', [300_000, 300_000, 10], 1],
-  ['a single alert above the limit', [600_000, 10], 1],
-])('%s: of %j, %d alerts are sent', async (_, sizes, count) => {
-  expect(await sent(sizes)).toEqual({ count, version: '1', truncated: 0 })
+  ['a small body', [10, 10, 10]],
+  ['a body above the limit', [300_000, 300_000, 10]],
+  ['a single alert above the limit', [600_000, 10]],
+])('%s has all alerts, with annotations of %j', async (_, sizes) => {
+  expect(await sent(sizes)).toEqual({ count: sizes.length, version: '1', truncated: 0 })
+})
+
+test('alerts above the limit are counted in truncatedAlerts', async () => {
+  const { count, truncated } = await sent(Array(1000).fill(500))
+  expect([count > 700, count < 800, count + truncated]).toEqual([true, true, 1000])
 })
 
 test('max_alerts is counted in truncatedAlerts', async () => {

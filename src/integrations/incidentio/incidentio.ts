@@ -7,6 +7,7 @@ import type { HttpRequest, HttpResponse } from '../../platform/network/network.t
 import { defineIntegration, type RequestInput } from '../contract.ts'
 import { classifyByStatus } from '../http/classify-response.ts'
 import { overHttp } from '../http/over-http.ts'
+import { fitAlerts } from '../rendering/fit-alerts.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { type Payload, payloadJson, payloadOf } from '../rendering/payload.ts'
 import { type IncidentioConfig, incidentioConfig, withTokenAuthorization } from './schema.ts'
@@ -42,14 +43,13 @@ export async function incidentioRequest(input: RequestInput<IncidentioConfig>): 
   }
 }
 
-/**
- * Returns the body of the request. If a body with all alerts exceeds the limit, the body contains only the first alert,
- * as in Alertmanager. The common labels are still those of all alerts. Even a body with one alert may exceed the limit.
- */
+/** Returns the body of the request, with as many alerts as fit. Even a body with one alert may exceed the limit. */
 function bodyWithinLimit(payload: Payload, more: string): string {
-  const body = payloadJson(payload, { version: '1', more })
-  if (Buffer.byteLength(body) <= maxBodyBytes) return body
-  return payloadJson({ ...payload, alerts: payload.alerts.slice(0, 1) }, { version: '1', more })
+  return fitAlerts(payload, {
+    max: maxBodyBytes,
+    render: (part) => payloadJson(part, { version: '1', more }),
+    fits: (body) => Buffer.byteLength(body) <= maxBodyBytes,
+  }).message
 }
 
 /** Returns the explanation of an error, or '' unless it consists of texts. */

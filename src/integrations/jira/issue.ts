@@ -7,13 +7,14 @@ import { goQuote } from '../../formats/go/text/quote.ts'
 import { parseGoUrl } from '../../formats/go/url.ts'
 import { markups } from '../../model/message/markup.ts'
 import { minute } from '../../model/time/instant.ts'
-import { IntegrationError } from '../contract.ts'
+import { IntegrationError, type RequestInput } from '../contract.ts'
 import { joinUrl } from '../http/request-url.ts'
 import { groupHash } from '../rendering/group-hash.ts'
 import type { RenderOption } from '../rendering/option-renderer.ts'
 import type { Payload } from '../rendering/payload.ts'
 import { renderTree } from '../rendering/render-tree.ts'
-import { codeUnits, truncateRunes } from '../rendering/truncate.ts'
+import { renderWithin } from '../rendering/render-within.ts'
+import { codePoints, codeUnits, truncateRunes } from '../rendering/truncate.ts'
 import { atlassianDocument } from './atlassian-document.ts'
 import type { JiraConfig } from './schema.ts'
 
@@ -22,6 +23,7 @@ const maxSummaryLength = 255
 const maxDescriptionLength = 32_767
 
 export interface IssueSource {
+  readonly input: RequestInput<unknown>
   readonly config: JiraConfig
   readonly payload: Payload
   readonly render: RenderOption
@@ -92,12 +94,14 @@ export function issueFields(source: IssueSource): IssueFields {
 }
 
 /** Returns the description, or undefined if it is empty. API v2 expects a text, and API v3 a JSON document. */
-function issueDescription({ config, payload, render }: IssueSource): JsonValue | undefined {
-  // The limit also counts the JSON around each line of a document.
-  const medium = isV3(config)
-    ? { limit: codeUnits(maxDescriptionLength / 4) }
-    : { limit: codeUnits(maxDescriptionLength), markup: markups.jiraWiki }
-  const text = truncateRunes(render('description', config.description.template, medium), maxDescriptionLength)
+function issueDescription({ input, config, payload }: IssueSource): JsonValue | undefined {
+  const text = renderWithin(input, isV3(config) ? payload : { ...payload, markup: markups.jiraWiki }, {
+    option: 'description',
+    template: config.description.template,
+    limit: codePoints(maxDescriptionLength),
+    // In API v3, the limit also counts the JSON around each line of a document.
+    outlineLimit: codeUnits(isV3(config) ? maxDescriptionLength / 4 : maxDescriptionLength),
+  })
   if (!isV3(config)) return text === '' ? undefined : text
   const trimmed = text.trim()
   if (trimmed === '') return undefined

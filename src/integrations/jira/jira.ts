@@ -48,7 +48,7 @@ interface JiraMessage {
 
 function compose(input: RequestInput<JiraConfig>): JiraMessage {
   const payload = payloadOf(input)
-  const source = { config: input.config, payload, render: optionRenderer(input, payload) }
+  const source = { input, config: input.config, payload, render: optionRenderer(input, payload) }
   return {
     isFiring: payload.status === 'firing',
     search: searchRequest(source),

@@ -7,10 +7,10 @@ import type { RequestInput } from '../contract.ts'
 import { postJson } from '../http/post-json.ts'
 import { readWebhookUrl } from '../http/webhook-url.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
-import { optionRenderer, type RenderOption, renderRunes } from '../rendering/option-renderer.ts'
+import { optionRenderer, type RenderOption } from '../rendering/option-renderer.ts'
 import { payloadOf } from '../rendering/payload.ts'
 import { renderWithin } from '../rendering/render-within.ts'
-import { bytesInJson } from '../rendering/truncate.ts'
+import { bytesInJson, codePoints } from '../rendering/truncate.ts'
 import type { MattermostAttachment, MattermostConfig, MattermostPriority } from './schema.ts'
 
 /** Mattermost's limit for the text of a post, in characters. */
@@ -39,7 +39,9 @@ export async function mattermostPost(input: RequestInput<MattermostConfig>): Pro
   const hasAttachments = config.attachments.length > 0
   const channel = render('channel', config.channel)
   const texts = {
-    text: hasAttachments ? renderRunes(render, ['text', config.text], maxTextLength) : '',
+    text: hasAttachments
+      ? renderWithin(input, payload, { option: 'text', template: config.text, limit: codePoints(maxTextLength) })
+      : '',
     channel,
     username: render('username', config.username),
     icon_url: render('icon_url', config.iconUrl),

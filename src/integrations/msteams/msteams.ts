@@ -11,7 +11,8 @@ import { postJson } from '../http/post-json.ts'
 import { readWebhookUrl } from '../http/webhook-url.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { moodOf, payloadOf } from '../rendering/payload.ts'
-import { bytesInJson, truncateToFit } from '../rendering/truncate.ts'
+import { renderWithin } from '../rendering/render-within.ts'
+import { bytesInJson, roomIn, truncateTo } from '../rendering/truncate.ts'
 import { type MsteamsConfig, msteamsConfig } from './schema.ts'
 
 /**
@@ -35,9 +36,8 @@ export async function msteamsRequest(input: RequestInput<MsteamsConfig>): Promis
   const payload = payloadOf(input)
   const render = optionRenderer(input, payload)
   const renderShort = (option: string, template: string): string =>
-    truncateToFit(render(option, template), (text) => text, maxMessageBytes / 4)
+    truncateTo(render(option, template), roomIn(String, maxMessageBytes / 4))
   const title = renderShort('title', config.title)
-  const text = render('text', config.text, { limit: bytesInJson(maxMessageBytes * 0.75), markup: markups.teams })
   const summary = renderShort('summary', config.summary)
   const cardWith = (text: string): JsonValue => ({
     '@context': 'http://schema.org/extensions',
@@ -47,5 +47,12 @@ export async function msteamsRequest(input: RequestInput<MsteamsConfig>): Promis
     summary,
     themeColor: colors[moodOf(payload)],
   })
-  return postJson(await readWebhookUrl(input), cardWith(truncateToFit(text, cardWith, maxMessageBytes)))
+  const field = {
+    option: 'text',
+    template: config.text,
+    limit: roomIn(cardWith, maxMessageBytes),
+    outlineLimit: bytesInJson(maxMessageBytes * 0.75),
+  }
+  const text = renderWithin(input, { ...payload, markup: markups.teams }, field)
+  return postJson(await readWebhookUrl(input), cardWith(text))
 }

@@ -13,7 +13,8 @@ import { readWebhookUrl } from '../http/webhook-url.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { moodOf, payloadOf } from '../rendering/payload.ts'
-import { bytesInJson, truncateRunes, truncateToFit } from '../rendering/truncate.ts'
+import { renderWithin } from '../rendering/render-within.ts'
+import { bytesInJson, roomIn, truncateRunes, truncateTo } from '../rendering/truncate.ts'
 import { defaultText, defaultTitle, type Msteamsv2Config, msteamsv2Config } from './schema.ts'
 import { elementsOf, isMarked, marked, runsOf } from './text-runs.ts'
 
@@ -55,10 +56,9 @@ export async function msteamsv2Request(input: RequestInput<Msteamsv2Config>): Pr
   const mayBeRuns = payload.isReadable && !payload.isShort && config.text === defaultText
   const asRuns = mayBeRuns ? render('text', config.text, { limit, markup: marked }) : ''
   const isRuns = isMarked(asRuns)
-  const text = isRuns ? asRuns : render('text', config.text, { limit: bytesInJson(max) })
   const isTitleRuns = isRuns && config.title === defaultTitle
   const titleMedium = isTitleRuns ? { markup: marked } : undefined
-  const title = truncateToFit(render('title', config.title, titleMedium), (text) => text, maxMessageBytes / 4)
+  const title = truncateTo(render('title', config.title, titleMedium), roomIn(String, maxMessageBytes / 4))
   const color = colors[moodOf(payload)]
   const heading = isTitleRuns
     ? { type: 'RichTextBlock', inlines: runsOf(title, { weight: 'Bolder', size: 'Medium', color }) }
@@ -78,5 +78,12 @@ export async function msteamsv2Request(input: RequestInput<Msteamsv2Config>): Pr
     const attachment = { contentType: 'application/vnd.microsoft.card.adaptive', contentUrl: null, content }
     return { type: 'message', ...omitEmpty({ summary }), attachments: [attachment] }
   }
-  return postJson(await readWebhookUrl(input), messageWith(truncateToFit(text, messageWith, maxMessageBytes)))
+  const field = {
+    option: 'text',
+    template: config.text,
+    limit: roomIn(messageWith, maxMessageBytes),
+    outlineLimit: bytesInJson(max),
+  }
+  const text = isRuns ? truncateTo(asRuns, field.limit) : renderWithin(input, payload, field)
+  return postJson(await readWebhookUrl(input), messageWith(text))
 }

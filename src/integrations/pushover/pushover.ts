@@ -11,9 +11,10 @@ import { excerpt } from '../http/classify-response.ts'
 import { sendOnce } from '../http/over-http.ts'
 import { encodeQuery } from '../http/request-url.ts'
 import { groupHash } from '../rendering/group-hash.ts'
-import { optionRenderer, renderRunes } from '../rendering/option-renderer.ts'
+import { optionRenderer } from '../rendering/option-renderer.ts'
 import { payloadOf } from '../rendering/payload.ts'
-import { truncateRunes } from '../rendering/truncate.ts'
+import { renderWithin } from '../rendering/render-within.ts'
+import { codePoints, truncateRunes } from '../rendering/truncate.ts'
 import { type PushoverConfig, pushoverConfig } from './schema.ts'
 
 export const pushover = defineIntegration({
@@ -73,15 +74,15 @@ export async function pushoverMessage(input: RequestInput<PushoverConfig>): Prom
   const { config, delivery } = input
   const payload = payloadOf(input)
   const render = optionRenderer(input, payload)
-  const renderMessage = config.html
-    ? optionRenderer({ ...input, render: input.renderHtml }, { ...payload, markup: markups.pushoverHtml })
-    : render
   const token = render('token', config.token?.reveal() ?? (await input.readFile('token_file', config.tokenFile)))
   const user = render(
     'user_key',
     config.userKey?.reveal() ?? (await input.readFile('user_key_file', config.userKeyFile)),
   )
-  const message = renderRunes(renderMessage, ['message', config.message], maxMessageLength)
+  const field = { option: 'message', template: config.message, limit: codePoints(maxMessageLength) }
+  const message = config.html
+    ? renderWithin({ ...input, render: input.renderHtml }, { ...payload, markup: markups.pushoverHtml }, field)
+    : renderWithin(input, payload, field)
   const priority = render('priority', config.priority)
   const parameters: [string, string][] = [
     ['token', token],

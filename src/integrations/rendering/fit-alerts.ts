@@ -1,9 +1,13 @@
 // Makes a message fit a service's limit by shortening long annotations, and then by leaving out whole alerts. Cutting
-// the rendered text could break its markup or its encoding, and the service would refuse all of it.
+// the rendered text could remove the alert that has caused the message, or break its markup.
 
 import { LabelSet } from '../../model/labels/label-set.ts'
+import { markups } from '../../model/message/markup.ts'
+import { IntegrationError } from '../contract.ts'
+import { byPriority } from './alert-priority.ts'
 import { type Fitting, fitOutline } from './fit-outline.ts'
 import type { Payload } from './payload.ts'
+import { shortenAnnotation } from './shorten-annotation.ts'
 import { truncateRunes } from './truncate.ts'
 
 /** An annotation of up to this many characters is an ordinary one, which is not shortened to make room for others. */
@@ -12,128 +16,135 @@ const ordinaryLength = 500
 /** With a small limit, an ordinary annotation takes at most this share of it. */
 const ordinaryShare = 1 / 8
 
+/** A label is never made shorter than this, because it says what the alert is about. */
+const minLabelLength = 64
+
 export interface Fitted {
   readonly message: string
-  /** The annotations that were shortened, as they were. */
-  readonly shortened: readonly string[]
+  /** Whether an annotation in it may have been shortened. */
+  readonly isShortened: boolean
+}
+
+/** How much of a payload is rendered: its first `count` alerts, with values of at most these lengths. */
+interface Extent {
+  readonly count: number
+  readonly annotations: number
+  readonly labels?: number
+  readonly keepsLinks: boolean
 }
 
 /**
- * Renders the message with as many alerts as fit: new ones first, and resolved ones last. Long annotations are
- * shortened first, so that one description of 6 KB does not push out the other alerts. Those that are left out count as
- * `truncatedAlerts`; the status and the common labels stay those of all alerts. If not even one alert fits, returns the
- * message with one.
+ * Renders the message. If it is too long, renders it with as many alerts as fit, in the order of `byPriority`, and
+ * reports which these are. Long annotations are shortened first, so that one description of 6 KB does not push out the
+ * other alerts. The status and the common labels stay those of all alerts. If not even one alert fits, the result is
+ * still too long.
+ * @param forOutline a lower limit for the text of the readable style
  */
-export function fitAlerts(all: Payload, fitting: Fitting): Fitted {
-  const { render, fits, max } = fitting
-  const { message: whole, payload, hasText } = fitOutline(all, fitting)
-  if (hasText && fits(whole)) return { message: whole, shortened: [] }
-  const alerts = byPriority(payload)
-  const report = (size: number): void =>
-    payload.reportFitting?.(alerts.slice(0, size).map(({ alert }) => alert.labels.fingerprint))
-  if (alerts.length <= 1 || fits(whole)) {
-    report(alerts.length)
-    return { message: whole, shortened: [] }
+export function fitAlerts(all: Payload, fitting: Fitting, forOutline: Fitting = fitting): Fitted {
+  const { message, payload } = fitOutline(all, forOutline)
+  const whole = { message, isShortened: false }
+  if (payload.alerts.length <= 1 || fitting.fits(message)) return whole
+  try {
+    return fitFirstAlerts(sorted(payload), fitting) ?? whole
+  } catch (error) {
+    // A template with `index .Alerts 2` fails with fewer alerts. A truncated message is better than none.
+    if (error instanceof IntegrationError) return whole
+    throw error
   }
-  const shortest = Math.min(ordinaryLength, Math.ceil(max * ordinaryShare))
-  const at = (count: number, annotations: number): string =>
-    render(withShortTexts(firstAlertsOf({ ...payload, alerts }, count), { annotations }))
-  const { size } = largestFitting(alerts.length, { fits, at: (count) => at(count, shortest) })
-  report(size)
-  // The long annotations of these alerts share the room that is left.
-  const values = alerts.slice(0, size).flatMap(({ alert }) => alert.annotations.values)
-  const longest = values.reduce((most, { length }) => Math.max(most, length), shortest)
-  const { size: more, message } = largestFitting(longest - shortest + 1, {
-    fits,
-    at: (extra) => at(size, shortest + extra - 1),
-  })
-  return { message, shortened: values.filter(({ length }) => length >= shortest + more) }
 }
 
-/** A label is never made shorter than this, because it says what the alert is about. */
-const minLabelLength = 64
+/** Returns undefined if leaving out alerts does not make the text shorter, because it does not list them. */
+function fitFirstAlerts(payload: Payload, { render, fits, max }: Fitting): Fitted | undefined {
+  const { alerts } = payload
+  const shortest = Math.min(ordinaryLength, Math.ceil(max * ordinaryShare))
+  const at = (extent: Extent): string => render(partOf(payload, extent))
+  const mostAlerts = (keepsLinks: boolean): Extent => {
+    const extent = { annotations: shortest, keepsLinks }
+    return { ...extent, count: largest(alerts.length, (count) => fits(at({ ...extent, count }))) }
+  }
+  // Long links are dropped only if they leave no room for the first alert, or for a change in second place.
+  const needed = alerts[1]?.isNew || alerts[1]?.status === 'resolved' ? 2 : 1
+  const withLinks = mostAlerts(true)
+  const withoutLinks = withLinks.count < needed ? mostAlerts(false) : withLinks
+  const best = withLinks.count > 0 && withLinks.count >= withoutLinks.count ? withLinks : withoutLinks
+  if (best.count === 0 && at({ ...best, count: 1 }).startsWith(at({ ...best, count: alerts.length }))) return undefined
+
+  // The long annotations of the kept alerts share the room that is left.
+  const kept = alerts.slice(0, Math.max(1, best.count))
+  const longest = kept
+    .flatMap(({ alert }) => alert.annotations.values)
+    .reduce((most, { length }) => Math.max(most, length), shortest)
+  const longerBy = (extra: number): string => at({ ...best, count: kept.length, annotations: shortest + extra })
+  const extra = largest(longest - shortest, (extra) => fits(longerBy(extra)))
+  const message = longerBy(extra)
+  payload.reportFitting?.(kept.map(({ alert }) => alert.labels.fingerprint))
+  return { message, isShortened: shortest + extra < longest }
+}
 
 /**
  * Like fitAlerts, but if not even one alert fits, also shortens its annotations, and then long labels. The result may
  * still be too long.
  */
-export function fitAlertsAndTexts(payload: Payload, fitting: Fitting): string {
+export function fitAlertsAndTexts(all: Payload, fitting: Fitting): string {
   const { render, fits } = fitting
-  const { message } = fitAlerts(payload, fitting)
+  let { message } = fitAlerts(all, fitting)
   if (fits(message)) return message
-  const within = (lengths: Lengths): string =>
-    render(withShortTexts(firstAlertsOf({ ...payload, alerts: byPriority(payload) }, 1), lengths))
+  const payload = sorted(all)
   const most = message.length
-  const shorter = largestFitting(most, { fits, at: (annotations) => within({ annotations, labels: most }) }).message
-  if (fits(shorter)) return shorter
-  return largestFitting(most, { fits, at: (more) => within({ annotations: 1, labels: minLabelLength + more - 1 }) })
-    .message
+  const stages: readonly ((size: number) => Extent)[] = [
+    (size) => ({ count: 1, annotations: minLabelLength + size, keepsLinks: true }),
+    (size) => ({ count: 1, annotations: 1 + size, keepsLinks: false }),
+    (size) => ({ count: 1, annotations: 1, labels: minLabelLength + size, keepsLinks: false }),
+  ]
+  for (const extentOf of stages) {
+    const at = (size: number): string => render(partOf(payload, extentOf(size)))
+    message = at(largest(most, (size) => fits(at(size))))
+    if (fits(message)) break
+  }
+  return message
 }
 
-/**
- * Returns the line that says how many alerts a message leaves out. It has no character that is markup anywhere. Returns
- * '' if the message has all alerts, or if its template has the number.
- */
-export function leftOutNotice({ truncatedAlerts: count }: Pick<Payload, 'truncatedAlerts'>, template = ''): string {
-  return count === 0 || template.includes('.TruncatedAlerts')
-    ? ''
-    : `\n… and ${count} more ${count === 1 ? 'alert' : 'alerts'}`
+/** Returns the sign for an omission. One `…` would make an SMS take twice as many parts. */
+export function ellipsisFor({ markup }: Payload): string {
+  return markup === markups.sms ? '...' : '…'
 }
 
-function byPriority(payload: Payload): Payload['alerts'] {
-  const {
-    added = [],
-    firing = [],
-    resolved = [],
-  } = Object.groupBy(payload.alerts, ({ status, isNew }) => (isNew ? 'added' : status))
-  return [...added, ...firing, ...resolved]
+function sorted(payload: Payload): Payload {
+  return { ...payload, alerts: byPriority(payload.alerts, payload.hasSummary) }
 }
 
-/** Keeps the first alerts of a payload whose alerts are sorted by priority. */
-function firstAlertsOf({ alerts, truncatedAlerts, ...payload }: Payload, count: number): Payload {
-  return { ...payload, alerts: alerts.slice(0, count), truncatedAlerts: truncatedAlerts + alerts.length - count }
-}
-
-/** The maximum lengths of values, in characters. */
-interface Lengths {
-  readonly labels?: number
-  readonly annotations: number
-}
-
-function withShortTexts(payload: Payload, { labels = Number.POSITIVE_INFINITY, annotations }: Lengths): Payload {
-  const shorten = (set: LabelSet, length: number): LabelSet =>
-    set.values.every((value) => value.length <= length)
-      ? set
-      : LabelSet.fromSorted(
-          set.names,
-          set.values.map((value) => truncateRunes(value, length)),
-        )
-  const alerts = payload.alerts.map(({ alert, ...rest }) => ({
-    ...rest,
-    alert: { ...alert, labels: shorten(alert.labels, labels), annotations: shorten(alert.annotations, annotations) },
-  }))
+function partOf(payload: Payload, extent: Extent): Payload {
+  const { count, annotations: length, labels: labelLength = Number.POSITIVE_INFINITY, keepsLinks } = extent
+  const shortening = { length, keepsLinks, ellipsis: ellipsisFor(payload) }
+  const labels = shortener(labelLength, (value) => truncateRunes(value, labelLength))
+  const annotations = shortener(length, (value) => shortenAnnotation(value, shortening))
   return {
     ...payload,
-    alerts,
-    commonLabels: shorten(payload.commonLabels, labels),
-    commonAnnotations: shorten(payload.commonAnnotations, annotations),
+    alerts: payload.alerts.slice(0, count).map(({ alert, ...rest }) => ({
+      ...rest,
+      alert: { ...alert, labels: labels(alert.labels), annotations: annotations(alert.annotations) },
+    })),
+    truncatedAlerts: payload.truncatedAlerts + payload.alerts.length - count,
+    commonLabels: labels(payload.commonLabels),
+    commonAnnotations: annotations(payload.commonAnnotations),
   }
 }
 
+function shortener(length: number, shorten: (value: string) => string): (set: LabelSet) => LabelSet {
+  return (set) =>
+    set.values.every((value) => value.length <= length) ? set : LabelSet.fromSorted(set.names, set.values.map(shorten))
+}
+
 /**
- * Returns the message of the largest size from 1 to `most` that fits, or else that of size 1. The search starts with
- * small sizes, so its cost depends on the limit and not on the group.
+ * Returns the largest size from 1 to `most` that fits, or else 0. The search starts with small sizes, so its cost
+ * depends on the limit and not on the group.
  */
-function largestFitting(
-  most: number,
-  { fits, at }: Pick<Fitting, 'fits'> & { readonly at: (size: number) => string },
-): { readonly size: number; readonly message: string } {
-  let [fitting, tooLarge, best] = [1, most + 1, at(1)]
+function largest(most: number, fits: (size: number) => boolean): number {
+  let [fitting, tooLarge] = [0, most + 1]
   while (fitting + 1 < tooLarge) {
-    const size = Math.min(2 * fitting, Math.floor((fitting + tooLarge) / 2))
-    const message = at(size)
-    if (fits(message)) [fitting, best] = [size, message]
+    const size = Math.min(2 * fitting + 1, Math.floor((fitting + tooLarge) / 2))
+    if (fits(size)) fitting = size
     else tooLarge = size
   }
-  return { size: fitting, message: best }
+  return fitting
 }

@@ -17,13 +17,12 @@ const minRoom = 40
 
 /**
  * Renders a message, and reports the alerts that the outline names in it. The result may still be too long.
- * @returns `payload` has the room that the outline was given. `hasText` says whether the template has printed the
- * outline's text.
+ * @returns `payload` has the room that the outline was given.
  */
 export function fitOutline(
   whole: Payload,
   { render, fits, max }: Fitting,
-): { readonly message: string; readonly payload: Payload; readonly hasText: boolean } {
+): { readonly message: string; readonly payload: Payload } {
   let written: { length: number; leftOut: readonly Alert[] | undefined } | undefined
   const onWritten: Payload['onWritten'] = ({ text, leftOut }) => {
     written = { length: Math.max(text.length, written?.length ?? 0), leftOut: leftOut ?? written?.leftOut }
@@ -36,7 +35,7 @@ export function fitOutline(
     message = render({ ...payload, onWritten })
   }
   reportLeftOut(whole, written?.leftOut)
-  return { message, payload, hasText: written?.leftOut !== undefined }
+  return { message, payload }
 }
 
 /** Reports that a message names all alerts but these. */

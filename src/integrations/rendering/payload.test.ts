@@ -33,8 +33,8 @@ describe('the payload', () => {
     const payload = payloadOf({ delivery: deliveryOf([resolved, firing, firing]), externalURL }, maxAlerts)
     expect(payload.alerts).toHaveLength(included)
     expect(payload.truncatedAlerts).toBe(truncatedAlerts)
-    expect(payload.status).toBe(included === 1 ? 'resolved' : 'firing')
-    expect(payload.commonLabels.get('n')).toBe(included === 1 ? '2' : '')
+    expect(payload.status).toBe('firing')
+    expect(payload.commonLabels.get('n')).toBe(included === 1 ? '1' : '')
   })
 
   test('has the common labels and annotations; a missing one equals an empty one', () => {

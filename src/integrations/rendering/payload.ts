@@ -4,6 +4,7 @@
 import { goJsonLabels, goJsonString } from '../../formats/go/json.ts'
 import { quoteMeta } from '../../formats/go/text/quote-meta.ts'
 import { type AlertStatus, isResolvedAt } from '../../model/alert.ts'
+import type { DeliveryPath } from '../../model/delivery-path.ts'
 import { commonTo, type LabelSet } from '../../model/labels/label-set.ts'
 import { markups } from '../../model/message/markup.ts'
 import { type MessageAlert, type Outline, outlineOf } from '../../model/message/outline.ts'
@@ -12,11 +13,12 @@ import { spokenTimes } from '../../model/message/spoken-time.ts'
 import { titleOf } from '../../model/message/title.ts'
 import type { Delivery, NotificationReason } from '../../model/notification.ts'
 import { type DataExtensions, markupOf, readableMood } from '../../platform/template/data-extensions.ts'
+import { byPriority } from './alert-priority.ts'
 
 export interface Payload extends DataExtensions {
   /** The receiver's name, with the special characters of regular expressions escaped. */
   readonly receiver: string
-  /** `firing` if at least one alert is firing, otherwise `resolved`. */
+  /** `firing` if at least one alert of the group is firing, otherwise `resolved`. */
   readonly status: AlertStatus
   readonly reason: NotificationReason
   readonly groupLabels: LabelSet
@@ -24,11 +26,10 @@ export interface Payload extends DataExtensions {
   readonly commonAnnotations: LabelSet
   readonly routeLabels: LabelSet
   readonly groupKey: string
-  /**
-   * The number of alerts that were left out because of `maxAlerts`. The other members do not take these alerts into
-   * account.
-   */
+  /** The number of alerts that a limit has taken out of `alerts`. */
   readonly truncatedAlerts: number
+  /** Whether the first alert is the summary of a digest, or a notice. */
+  readonly hasSummary: boolean
   /** Only webhooks have it: see idempotencyKey. */
   readonly idempotencyKey?: string
   /**
@@ -41,7 +42,8 @@ export interface Payload extends DataExtensions {
 
 /**
  * Builds the data of a notification.
- * @param maxAlerts the maximum number of alerts to include. 0 means no limit.
+ * @param maxAlerts the maximum number of alerts to include. 0 means no limit. As in Alertmanager, the common labels
+ * and annotations are those of the included alerts.
  */
 export function payloadOf(
   {
@@ -52,12 +54,8 @@ export function payloadOf(
   maxAlerts = 0,
 ): Payload {
   const { notification } = delivery
-  const { reason, added, acknowledgeURL, acknowledgedNote, style } = delivery
-  const all = delivery.alerts.map((alert): MessageAlert => {
-    if (isResolvedAt(alert, notification.now)) return { status: 'resolved', alert, isNew: false }
-    return { status: 'firing', alert, isNew: added?.has(alert.labels.fingerprint) ?? reason === 'first notification' }
-  })
-  const alerts = maxAlerts > 0 ? all.slice(0, maxAlerts) : all
+  const { reason, acknowledgeURL, acknowledgedNote, style } = delivery
+  const { all, alerts, kind } = selectAlerts(delivery, maxAlerts)
   const acknowledgedUntil =
     delivery.acknowledgedUntil === undefined
       ? undefined
@@ -65,7 +63,7 @@ export function payloadOf(
   let outline: Outline | undefined
   return {
     receiver: quoteMeta(notification.receiver),
-    status: alerts.some(({ status }) => status === 'firing') ? 'firing' : 'resolved',
+    status: all.some(({ status }) => status === 'firing') ? 'firing' : 'resolved',
     alerts,
     reason,
     groupLabels: notification.groupLabels,
@@ -80,14 +78,14 @@ export function payloadOf(
     acknowledgedUntil,
     groupKey: notification.groupKey,
     truncatedAlerts: all.length - alerts.length,
+    hasSummary: kind !== 'group',
     isReadable: style?.isReadable,
     isShort: style?.isShort,
     outline() {
       outline ??= outlineOf({
         ...notification,
         alerts: all,
-        // The labels of a route are rendered for a notification that has no way yet.
-        kind: notification.path?.kind ?? 'group',
+        kind,
         reason,
         externalURL,
         acknowledgeURL,
@@ -98,6 +96,21 @@ export function payloadOf(
       return outline
     },
   }
+}
+
+/** Returns all alerts of a delivery, and as `alerts` those that `max_alerts` keeps. */
+export function selectAlerts(
+  { notification, alerts, added, reason }: Omit<Delivery, 'logKey'>,
+  maxAlerts: number,
+): Readonly<Record<'all' | 'alerts', readonly MessageAlert[]>> & Pick<DeliveryPath, 'kind'> {
+  const all = alerts.map((alert): MessageAlert => {
+    if (isResolvedAt(alert, notification.now)) return { status: 'resolved', alert, isNew: false }
+    return { status: 'firing', alert, isNew: added?.has(alert.labels.fingerprint) ?? reason === 'first notification' }
+  })
+  // The labels of a route are rendered for a notification that has no path yet.
+  const kind = notification.path?.kind ?? 'group'
+  const fits = maxAlerts === 0 || all.length <= maxAlerts
+  return { all, alerts: fits ? all : byPriority(all, kind !== 'group').slice(0, maxAlerts), kind }
 }
 
 /**

@@ -1,29 +1,62 @@
-// Renders the text of a message within a service's limit.
+// Renders the field that lists the alerts of a message, within a service's limit.
 
 import type { RequestInput } from '../contract.ts'
-import { fitAlerts, leftOutNotice } from './fit-alerts.ts'
+import { ellipsisFor, fitAlerts } from './fit-alerts.ts'
+import type { Fitting } from './fit-outline.ts'
+import { isJson } from './is-json.ts'
 import { optionRenderer } from './option-renderer.ts'
 import type { Payload } from './payload.ts'
 import { type Limit, truncateTo } from './truncate.ts'
+
+type Source = Pick<RequestInput<unknown>, 'delivery' | 'externalURL' | 'render'>
+
+export interface ListField {
+  readonly option: string
+  readonly template: string
+  readonly limit: Limit
+  /** A lower limit for the text of the readable style. */
+  readonly outlineLimit?: Limit
+}
 
 /**
  * Renders an option with as many alerts as fit, and says how many are left out. If not even one fits, its text is
  * truncated.
  * @throws IntegrationError if the template fails
  */
-export function renderWithin(
-  input: Pick<RequestInput<unknown>, 'delivery' | 'externalURL' | 'render'>,
-  whole: Payload,
-  { option, template, limit }: { readonly option: string; readonly template: string; readonly limit: Limit },
-): string {
-  if (template === '') return ''
-  const fits = (text: string): boolean => limit.sizeOf(text) <= limit.max
-  const { message } = fitAlerts(whole, {
-    max: limit.max,
-    render: (payload) => optionRenderer(input, payload)(option, template) + leftOutNotice(payload, template),
-    fits,
-  })
-  if (fits(message)) return message
-  const notice = leftOutNotice({ truncatedAlerts: input.delivery.alerts.length - 1 })
-  return truncateTo(message, { ...limit, max: limit.max - limit.sizeOf(notice) }) + notice
+export function renderWithin(input: Source, payload: Payload, field: ListField): string {
+  const { limit, outlineLimit = limit } = field
+  if (field.template === '') return ''
+  const render = listRenderer(input, field)
+  const within = ({ max, sizeOf }: Limit): Fitting => ({ render, max, fits: (text) => sizeOf(text) <= max })
+  return truncateList(fitAlerts(payload, within(limit), within(outlineLimit)).message, payload, limit)
+}
+
+/**
+ * Returns a function that renders an option, followed by a line such as "… and 3 more alerts". JSON gets no such line,
+ * and neither does a template that reads `.TruncatedAlerts` itself.
+ */
+export function listRenderer(
+  input: Source,
+  { option, template }: Pick<ListField, 'option' | 'template'>,
+): Fitting['render'] {
+  return (payload) => {
+    if (payload.truncatedAlerts === 0) return optionRenderer(input, payload)(option, template)
+    let hasCount = false
+    const text = optionRenderer(input, { ...payload, onCountRead: () => (hasCount = true) })(option, template)
+    const isForProgram = /^\s*["[{]/.test(text) && isJson(text)
+    return hasCount || isForProgram ? text : text + noticeOf(payload.truncatedAlerts, payload)
+  }
+}
+
+/** Truncates a list that is too long although it has only one alert. The line that counts the others is kept. */
+export function truncateList(text: string, payload: Payload, limit: Limit): string {
+  if (limit.sizeOf(text) <= limit.max) return text
+  const line = noticeOf(payload.alerts.length - 1, payload)
+  const notice = text.endsWith(line) ? line : ''
+  return truncateTo(text, { ...limit, max: limit.max - limit.sizeOf(notice) }, ellipsisFor(payload)) + notice
+}
+
+/** The line has no character that is markup in any chat. */
+function noticeOf(count: number, payload: Payload): string {
+  return `\n${ellipsisFor(payload)} and ${count} more ${count === 1 ? 'alert' : 'alerts'}`
 }

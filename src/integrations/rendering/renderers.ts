@@ -49,13 +49,13 @@ export function budgetFor(alerts: readonly Alert[]): Budget {
 }
 
 /**
- * Returns the number of characters in the labels and annotations of alerts. Stops counting once there are more than
- * `enough`.
+ * Returns the number of characters in the labels, annotations and URLs of alerts. Stops counting once there are more
+ * than `enough`.
  */
 export function sizeOfAlerts(alerts: readonly Alert[], enough: number = Number.POSITIVE_INFINITY): number {
   let size = 0
-  for (const { labels, annotations } of alerts) {
-    size += labels.textLength + annotations.textLength
+  for (const { labels, annotations, generatorURL } of alerts) {
+    size += labels.textLength + annotations.textLength + generatorURL.length
     if (size > enough) break
   }
   return size

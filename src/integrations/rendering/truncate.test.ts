@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { truncateBytes, truncateRunes } from './truncate.ts'
+import { truncateRunes, truncateTo, utf8Bytes } from './truncate.ts'
 
 describe('in characters', () => {
   test.each([
@@ -25,9 +25,7 @@ describe('in bytes', () => {
     ['😀😀', 7, '😀…'],
     ['😀😀', 6, '…'],
     ['😀', 3, '…'],
-    ['abc', 2, '..'],
-    ['abc', 0, ''],
   ])('%j in %i', (text, limit, expected) => {
-    expect(truncateBytes(text, limit)).toBe(expected)
+    expect(truncateTo(text, utf8Bytes(limit))).toBe(expected)
   })
 })

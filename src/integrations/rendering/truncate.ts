@@ -19,12 +19,6 @@ export function truncateRunes(text: string, limit: number): string {
   return limit <= ellipsisBytes ? runes.slice(0, limit).join('') : `${runes.slice(0, limit - 1).join('')}${ellipsis}`
 }
 
-/** Truncates a text to `limit` bytes of UTF-8, including the ellipsis. */
-export function truncateBytes(text: string, limit: number): string {
-  if (limit < ellipsisBytes && Buffer.byteLength(text) > limit) return '.'.repeat(limit)
-  return truncateTo(text, utf8Bytes(limit))
-}
-
 /** A service's limit for a text. The size of a text must be the sum of the sizes of its characters. */
 export interface Limit {
   readonly max: number
@@ -34,6 +28,11 @@ export interface Limit {
 /** A limit in UTF-16 code units, in which an emoji counts twice. */
 export function codeUnits(max: number): Limit {
   return { max, sizeOf: (text) => text.length }
+}
+
+/** A limit in characters (code points). */
+export function codePoints(max: number): Limit {
+  return { max, sizeOf: (text) => text.length - (text.match(/[\ud800-\udbff][\udc00-\udfff]/g)?.length ?? 0) }
 }
 
 /** A limit in bytes of UTF-8. */
@@ -48,25 +47,24 @@ export function bytesInJson(max: number): Limit {
 }
 
 /** Truncates a text between two characters, so that it is within the limit with its ellipsis. */
-export function truncateTo(text: string, { max, sizeOf }: Limit): string {
+export function truncateTo(text: string, { max, sizeOf }: Limit, mark: string = ellipsis): string {
   if (sizeOf(text) <= max) return text
-  let remaining = max - sizeOf(ellipsis)
+  let remaining = max - sizeOf(mark)
   let truncated = ''
   for (const rune of text) {
     remaining -= sizeOf(rune)
     if (remaining < 0) break
     truncated += rune
   }
-  return truncated + ellipsis
+  return truncated + mark
 }
 
 /**
- * Truncates a text so that the JSON document around it has at most `limit` bytes. If the document exceeds the limit
- * even without the text, only the ellipsis remains of the text.
+ * The limit for a text in a JSON document that may have `max` bytes.
  * @param documentWith returns the document with a text in it
  */
-export function truncateToFit(text: string, documentWith: (text: string) => JsonValue, limit: number): string {
-  return truncateTo(text, bytesInJson(limit - jsonBytes(documentWith(''))))
+export function roomIn(documentWith: (text: string) => JsonValue, max: number): Limit {
+  return bytesInJson(max - jsonBytes(documentWith('')))
 }
 
 function jsonBytes(value: JsonValue): number {

@@ -10,8 +10,9 @@ import type { RequestInput } from '../contract.ts'
 import { postJson } from '../http/post-json.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer, type RenderOption, renderRunes } from '../rendering/option-renderer.ts'
-import { payloadOf } from '../rendering/payload.ts'
-import { type Limit, truncateRunes, truncateTo, utf8Bytes } from '../rendering/truncate.ts'
+import { type Payload, payloadOf } from '../rendering/payload.ts'
+import { type ListField, renderWithin } from '../rendering/render-within.ts'
+import { codePoints, type Limit, truncateRunes, utf8Bytes } from '../rendering/truncate.ts'
 import { postMethod } from './globals.ts'
 import type { SlackConfig } from './schema.ts'
 
@@ -36,6 +37,8 @@ export interface SlackMessage {
   readonly url: string
   readonly channel: string
   readonly text: string
+  /** `text` within the lower limit of an update. */
+  readonly updateText: string
   readonly sender: Readonly<Record<string, JsonValue | undefined>>
   readonly attachment: JsonValue
   /** The options that are empty because their templates have failed. */
@@ -56,23 +59,30 @@ export interface SlackRequest {
 
 /** Renders the message. An option whose template fails is empty, and the rest is sent. */
 export async function slackMessage(input: RequestInput<SlackConfig>): Promise<SlackMessage> {
-  const { config } = input
-  const renderOption = optionRenderer(input, { ...payloadOf(input), markup: markups.slackField })
+  const { config, delivery } = input
+  const payload = payloadOf(input)
   const formatted = ['message_text', ...markupIn(config).filter((name) => name !== 'fallback')]
   const problems: DeliveryProblem[] = []
-  const render: RenderOption = (option, template, medium) => {
+  const orEmpty = (option: string, renderWith: (data: Payload) => string): string => {
+    const isFormatted = formatted.includes(option === 'fields.value' ? 'fields' : option)
     try {
-      const isFormatted = formatted.includes(option === 'fields.value' ? 'fields' : option)
-      return truncateRunes(
-        renderOption(option, template, isFormatted ? { ...medium, markup: markups.slack } : medium),
-        maxTextLength,
-      )
+      return renderWith({ ...payload, markup: isFormatted ? markups.slack : markups.slackField })
     } catch (error) {
       problems.push({ reason: 'templateError', error: reportIfBug(error, 'delivery') })
       return ''
     }
   }
-  const attachment = attachmentOf(config, render)
+  const render: RenderOption = (option, template, medium) =>
+    template &&
+    orEmpty(option, (data) => truncateRunes(optionRenderer(input, data)(option, template, medium), maxTextLength))
+  const renderList = (field: ListField, isReported = true): string =>
+    orEmpty(field.option, (data) =>
+      renderWithin(input, isReported ? data : { ...data, reportFitting: undefined }, field),
+    )
+  const limit = codePoints(maxTextLength)
+  const attachment = attachmentOf(config, render, () =>
+    renderList({ option: 'text', template: config.text, limit, outlineLimit: attachmentTextLimit }),
+  )
   const channel = render('channel', config.channel)
   const sender = {
     username: render('username', config.username),
@@ -80,8 +90,13 @@ export async function slackMessage(input: RequestInput<SlackConfig>): Promise<Sl
     icon_url: render('icon_url', config.iconUrl),
     link_names: config.linkNames || undefined,
   }
-  const text = render('message_text', config.messageText, { limit: updateTextLimit })
-  return { channel, sender, attachment, text, problems, url: await readApiUrl(input) }
+  const field = { option: 'message_text', template: config.messageText, limit, outlineLimit: updateTextLimit }
+  const isUpdate = config.updateMessage && delivery.previous?.threadTs !== undefined
+  // Only the longest text that is sent decides which alerts count as left out.
+  const isPosted = !isUpdate || config.postUpdatesToThread
+  const text = renderList(field, isPosted)
+  const updateText = isUpdate && text !== '' ? renderList({ ...field, limit: updateTextLimit }, !isPosted) : text
+  return { channel, sender, attachment, text, updateText, problems, url: await readApiUrl(input) }
 }
 
 /** Builds the request that posts a message, in the thread of `parent` if there is one. */
@@ -94,7 +109,7 @@ export function postRequest(message: SlackMessage, parent?: PostedMessage): Slac
 /** Builds the request that replaces a posted message. */
 export function updateRequest(message: SlackMessage, { ts, channel }: PostedMessage): SlackRequest {
   const url = `${message.url.slice(0, -postMethod.length)}/chat.update`
-  return requestWith({ ...message, url, channel, text: truncateTo(message.text, updateTextLimit) }, { ts })
+  return requestWith({ ...message, url, channel, text: message.updateText }, { ts })
 }
 
 function requestWith(
@@ -134,11 +149,11 @@ function destinationOf({ url, channel }: SlackMessage): string {
   return hash('sha256', `${url} ${channel}`).slice(0, 16)
 }
 
-function attachmentOf(config: SlackConfig, render: RenderOption): JsonValue {
+function attachmentOf(config: SlackConfig, render: RenderOption, renderText: () => string): JsonValue {
   const title = renderRunes(render, ['title', config.title], maxTitleLength)
   const titleLink = render('title_link', config.titleLink)
   const pretext = render('pretext', config.pretext)
-  const text = render('text', config.text, { limit: attachmentTextLimit })
+  const text = renderText()
   const fallback = render('fallback', config.fallback)
   const callbackId = render('callback_id', config.callbackId)
   const imageUrl = render('image_url', config.imageUrl)

@@ -6,6 +6,7 @@ import { groupHash } from '../rendering/group-hash.ts'
 import { idempotencyKey } from '../rendering/idempotency-key.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { payloadOf } from '../rendering/payload.ts'
+import { renderWithin } from '../rendering/render-within.ts'
 import { codeUnits, truncateTo, utf8Bytes } from '../rendering/truncate.ts'
 import type { SnsConfig } from './schema.ts'
 
@@ -52,8 +53,12 @@ export function publishParameters(input: RequestInput<SnsConfig>): ReadonlyMap<s
   const room = (): number => (config.phoneNumber === '' ? maxMessageBytes - bytesOf(attributes) : maxTextMessageBytes)
   const markup = config.phoneNumber === '' ? markups.plain : markups.sms
   // SNS refuses an empty message.
-  const message = render('message', config.message, { limit: utf8Bytes(room()), markup }) || subject || '(no details)'
-  if (Buffer.byteLength(message) > room()) attributes.set('truncated', 'true')
+  const whole = render('message', config.message, { limit: utf8Bytes(room()), markup }) || subject || '(no details)'
+  const isTooLong = Buffer.byteLength(whole) > room()
+  if (isTooLong) attributes.set('truncated', 'true')
+  const field = { option: 'message', template: config.message, limit: utf8Bytes(room()) }
+  const message =
+    (isTooLong && payload.alerts.length > 1 && renderWithin(input, { ...payload, markup }, field)) || whole
   parameters.set('Message', truncateAtCharacter(message, Math.max(room(), 1)))
   for (const [index, [name, value]] of [...attributes].sort(([a], [b]) => (a < b ? -1 : 1)).entries()) {
     const entry = `MessageAttributes.entry.${index + 1}`

@@ -2,10 +2,10 @@
 
 import { type Markup, markups } from '../../model/message/markup.ts'
 import type { RequestInput } from '../contract.ts'
-import { fitAlerts, leftOutNotice } from '../rendering/fit-alerts.ts'
-import { optionRenderer } from '../rendering/option-renderer.ts'
+import { fitAlerts } from '../rendering/fit-alerts.ts'
 import { payloadOf } from '../rendering/payload.ts'
-import { truncateRunes } from '../rendering/truncate.ts'
+import { listRenderer, truncateList } from '../rendering/render-within.ts'
+import { codePoints } from '../rendering/truncate.ts'
 import type { TelegramConfig } from './schema.ts'
 
 /**
@@ -45,20 +45,29 @@ export function messageText(input: RequestInput<TelegramConfig>): {
     text.length <= maxVisibleLength ||
     (Buffer.byteLength(text) <= maxBytes && [...visible(text)].length <= maxVisibleLength)
   const fits = (text: string): boolean => hasRoom(text) && (!payload.isReadable || hasFewEntities(text))
-  const { message: text, shortened } = fitAlerts(
+  const { message: text, isShortened } = fitAlerts(
     { ...payload, markup: byParseMode[parseMode] ?? markups.inert },
     {
       max: maxVisibleLength + maxHiddenBytes,
-      render: (part) => optionRenderer(source, part)('message', message) + leftOutNotice(part, message),
+      render: listRenderer(source, { option: 'message', template: message }),
       fits,
     },
   )
-  // An annotation may have markup of its own, and Telegram refuses a message in which a cut has left that unclosed.
-  const mayBeBroken = shortened.some((value) => (isHtml ? /[<&]/ : /[*_`[\]()~|\\]/).test(value))
-  if (fits(text)) return mayBeBroken ? { text: visible(text), parseMode: '' } : { text, parseMode }
-  const notice = leftOutNotice({ truncatedAlerts: input.delivery.alerts.length - 1 })
-  const own = visible(text.endsWith(notice) ? text.slice(0, text.length - notice.length) : text)
-  return { text: truncateRunes(own, maxVisibleLength - notice.length) + notice, parseMode: '' }
+  if (fits(text) && (!isShortened || isBalanced(text, parseMode))) return { text, parseMode }
+  return { text: truncateList(visible(text), payload, codePoints(maxVisibleLength)), parseMode: '' }
+}
+
+/**
+ * Whether all markup is closed. Telegram refuses a message otherwise, and shortening an annotation can remove the
+ * second of two signs that are far apart.
+ */
+function isBalanced(text: string, parseMode: string): boolean {
+  if (parseMode === 'HTML') return text.match(/<[^/]/g)?.length === text.match(/<\//g)?.length
+  // In the older Markdown, formats are not nested, so `*disk_full*` is complete.
+  if (parseMode === 'Markdown')
+    return !/[*_`[]/.test(text.replace(/\\[*_`[]|(```|[*_`]).*?\1|\[[^[\]]*\](?:\([^()]*\))?/gs, ''))
+  const signs = text.replace(/\\.|(```|`)(?:\\.|[^\\`])*\1|(?<=\])\((?:\\.|[^\\)])*\)/gs, '')
+  return [/\*/g, /__/g, /_/g, /~/g, /`/g, /\|\|/g, /[[\]]/g].every((sign) => (signs.match(sign)?.length ?? 0) % 2 === 0)
 }
 
 /** Counts links, also bare ones, and the signs around formats. Each takes about 20 bytes besides its address. */

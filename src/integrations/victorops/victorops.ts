@@ -8,8 +8,10 @@ import { overHttp } from '../http/over-http.ts'
 import { appendPath, withTrailingSlash } from '../http/request-url.ts'
 import { inheritSecret } from '../inherit-secret.ts'
 import { groupHash } from '../rendering/group-hash.ts'
-import { optionRenderer, type RenderOption, renderRunes } from '../rendering/option-renderer.ts'
+import { optionRenderer, type RenderOption } from '../rendering/option-renderer.ts'
 import { type Payload, payloadOf } from '../rendering/payload.ts'
+import { renderWithin } from '../rendering/render-within.ts'
+import { codePoints } from '../rendering/truncate.ts'
 import { victoropsGlobals } from './globals.ts'
 import { type VictoropsConfig, victoropsConfig } from './schema.ts'
 
@@ -49,18 +51,23 @@ export async function victoropsRequest(input: RequestInput<VictoropsConfig>): Pr
     method: 'POST',
     url: appendPath(config.apiUrl ?? '', `${key}/${render('routing_key', config.routingKey)}`),
     headers: { 'Content-Type': 'application/json' },
-    body: `${goJson(victoropsEvent(config, payload, render))}\n`,
+    body: `${goJson(victoropsEvent(input, payload, render))}\n`,
     secrets: [key],
   }
 }
 
-function victoropsEvent(config: VictoropsConfig, payload: Payload, render: RenderOption): JsonValue {
+function victoropsEvent(input: RequestInput<VictoropsConfig>, payload: Payload, render: RenderOption): JsonValue {
+  const { config } = input
   // This object has no prototype, because a custom field may be named __proto__.
   const fields: Record<string, JsonValue> = Object.assign(Object.create(null), {
     message_type: payload.status === 'resolved' ? 'RECOVERY' : messageType(render('message_type', config.messageType)),
     entity_id: groupHash(payload.groupKey),
     entity_display_name: render('entity_display_name', config.entityDisplayName),
-    state_message: renderRunes(render, ['state_message', config.stateMessage], maxMessageLength),
+    state_message: renderWithin(input, payload, {
+      option: 'state_message',
+      template: config.stateMessage,
+      limit: codePoints(maxMessageLength),
+    }),
     monitoring_tool: render('monitoring_tool', config.monitoringTool),
   })
   for (const [name, template] of config.customFields) fields[name] = render(`custom_fields.${name}`, template)

@@ -10,7 +10,8 @@ import { postJson } from '../http/post-json.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { payloadOf } from '../rendering/payload.ts'
-import { truncateBytes, utf8Bytes } from '../rendering/truncate.ts'
+import { renderWithin } from '../rendering/render-within.ts'
+import { utf8Bytes } from '../rendering/truncate.ts'
 import { type WebexConfig, webexConfig } from './schema.ts'
 
 /** Webex's limit for a message, in bytes. */
@@ -39,9 +40,10 @@ export function webexRequest(input: RequestInput<WebexConfig>): HttpRequest {
   const { config } = input
   const payload = { ...payloadOf(input), markup: markups.commonMark }
   const render = optionRenderer(input, payload)
-  const markdown = truncateBytes(
-    render('message', config.message, { limit: utf8Bytes(maxMessageBytes) }),
-    maxMessageBytes,
-  )
+  const markdown = renderWithin(input, payload, {
+    option: 'message',
+    template: config.message,
+    limit: utf8Bytes(maxMessageBytes),
+  })
   return postJson(config.apiUrl ?? '', { markdown, ...omitEmpty({ roomId: render('room_id', config.roomId) }) })
 }

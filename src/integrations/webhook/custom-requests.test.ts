@@ -71,7 +71,7 @@ describe('max_body_size', () => {
     [22 + 3 * 40, { text: `${'é"'.repeat(9)}…`.repeat(3), more: '97' }],
     [22 + 2 * 40, { text: `${'é"'.repeat(9)}…`.repeat(2), more: '98' }],
     [23 + 11, { text: 'é"é"…', more: '99' }],
-    [1, { text: 'é', more: '99' }],
+    [1, { text: '…', more: '99' }],
   ])('%d bytes', async (size, expected) => {
     const { request } = await send(`${body}, max_body_size: ${size}`, { alerts })
     expect(JSON.parse(String(request?.body))).toEqual(expected)

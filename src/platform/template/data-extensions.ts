@@ -16,6 +16,8 @@ import { htmlType } from './functions/text-functions.ts'
 export interface DataExtensions {
   /** How many alerts the message leaves out. */
   readonly truncatedAlerts?: number
+  /** Called when a template reads that number. */
+  readonly onCountRead?: () => void
   readonly idempotencyKey?: string
   readonly threadKey?: () => string
   readonly acknowledgeURL?: string | undefined
@@ -59,7 +61,10 @@ export class Extended<E> extends Struct {
 const defaultRoom = 30_000
 
 export const dataMethods = methodsOf<DataExtensions>({
-  TruncatedAlerts: ({ truncatedAlerts = 0 }) => BigInt(truncatedAlerts),
+  TruncatedAlerts({ truncatedAlerts = 0, onCountRead }) {
+    onCountRead?.()
+    return BigInt(truncatedAlerts)
+  },
   IdempotencyKey: ({ idempotencyKey = '' }) => idempotencyKey,
   ThreadKey: ({ threadKey }) => threadKey?.() ?? '',
   AcknowledgeURL: ({ acknowledgeURL = '' }) => acknowledgeURL,

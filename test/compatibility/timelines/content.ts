@@ -125,6 +125,10 @@ export const content: readonly TimelineCase[] = [
     config: config({ receivers: [webhook('a', { max_alerts: 1 })] }),
     steps: [at(0, post('A', 'B')), at(2, post(resolved('A'))), at(4, post(resolved('B')))],
     until: 6.4,
+    tocsinDiffers: {
+      because: 'the status is that of the whole group, and a firing message keeps a firing alert',
+      sends: ['1s /a first notification: A', '3s /a some alerts resolved: B', '5s /a all alerts resolved: -B'],
+    },
   },
   {
     name: 'max-alerts-exactly',
@@ -139,6 +143,10 @@ export const content: readonly TimelineCase[] = [
     config: config({ receivers: [webhook('a', { max_alerts: 1 })] }),
     steps: [at(0, post('A')), at(2, post('B')), at(4, post('C'))],
     until: 8,
+    tocsinDiffers: {
+      because: 'max_alerts keeps the new alerts first',
+      sends: ['1s /a first notification: A', '3s /a new alerts added: B', '5s /a new alerts added: C'],
+    },
   },
   {
     name: 'receiver-paths-and-queries',

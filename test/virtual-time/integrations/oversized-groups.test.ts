@@ -50,14 +50,63 @@ test.each([
   if (name === 'webhook') expect(Buffer.byteLength(body)).toBeLessThanOrEqual(4000)
 })
 
-test('Telegram gets plain text if shortening may have cut the markup of an annotation', async () => {
-  const delivery = deliveryOf(
-    [`<pre>${'at x.y '.repeat(900)}</pre>`, 'short'].map((description, index) =>
-      deliveredAlert({ alertname: `Alert${index}` }, { annotations: { description } }),
-    ),
-  )
-  const message = '{{ range .Alerts }}<b>{{ .Labels.alertname }}</b> {{ .Annotations.description | safeHtml }}{{ end }}'
-  const { json } = await sendWithExample('telegram', delivery, { message })
-  expect(json.text).toMatch(/^Alert0 at x\.y .*…Alert1 short$/)
-  expect(json.parse_mode).toBeFalsy()
+const withAnnotations = (...all: Record<string, string>[]) =>
+  deliveryOf(all.map((annotations, index) => deliveredAlert({ alertname: `Alert${index}` }, { annotations })))
+const trace = 'at x y '.repeat(900)
+const url = `https://grafana.example/d/a_b?${'var-pod=x_y&'.repeat(56)}end`
+const tenAlerts = withAnnotations(...Array.from({ length: 10 }, (_, n) => ({ text: `${n} ${trace}`, url: url + n })))
+
+test.each([
+  ['HTML', '| safeHtml', `<pre>${trace}</pre>`, /^<pre>at x .*…<\/pre>short$/, 'HTML'],
+  ['HTML', '', `a < b & ${trace}`, /^a &lt; b &amp; .*…short$/, 'HTML'],
+  ['Markdown', '', `*disk_full* \`\`\`${trace}\`\`\``, /…\n```short$/, 'Markdown'],
+  ['MarkdownV2', '', `*disk\\_full* \\(1\\) ${trace}`, /…short$/, 'MarkdownV2'],
+  ['MarkdownV2', '', `*${trace}*`, /…short$/, undefined],
+])('Telegram keeps %s unless shortening has left a format open (%#)', async (mode, pipe, text, expected, sentMode) => {
+  const options = { message: `{{ range .Alerts }}{{ .Annotations.text ${pipe} }}{{ end }}`, parse_mode: mode }
+  const { json } = await sendWithExample('telegram', withAnnotations({ text }, { text: 'short' }), options)
+  expect([json.text, json.parse_mode]).toEqual([expect.stringMatching(expected), sentMode])
+})
+
+test.each([
+  ['telegram', {}],
+  ['discord', {}],
+  ['webex', {}],
+  ['webhook', { max_body_size: 4000 }],
+])('%s keeps a long URL whole', async (name, options) => {
+  const { body, json, result } = await sendWithExample(name, tenAlerts, options)
+  const kept = 10 - (result.leftOut?.length ?? 0)
+  expect([body.match(/grafana/g)?.length, body.match(/end\d/g)?.length]).toEqual([kept, kept])
+  if (name === 'telegram') expect(json.parse_mode).toBe('HTML')
+})
+
+test('a long URL is dropped if it leaves no room for a second new alert', async () => {
+  const { form } = await sendWithExample('pushover', tenAlerts)
+  expect(form.message).toContain('Alert1')
+  expect(form.message).not.toContain('https')
+})
+
+test.each([
+  ['needs three alerts', `{{ (index .Alerts 2).Status }}${list}`, /^firingLabels:.*…$/s],
+  ['lists no alerts', trace, /^at x y .*…$/],
+  ['counts the missing alerts itself', `${list}+{{ .TruncatedAlerts }}`, /\+7$/],
+])('a template that %s is sent without a further line', async (_, message, expected) => {
+  const { json, exceeded } = await sendWithExample('discord', tenAlerts, { message })
+  expect([json.embeds[0].description, exceeded]).toEqual([expect.stringMatching(expected), []])
+})
+
+test('JSON stays valid', async () => {
+  const { form } = await sendWithExample('sns', delivery, { message: '{{ toJson . }}' })
+  expect(JSON.parse(`${form.Message}`).alerts.length).toBeGreaterThan(100)
+  expect(Object.values(form)).toContain('truncated')
+})
+
+test('an SMS gets no character that needs a wider encoding', async () => {
+  const { form } = await sendWithExample('sns', tenAlerts, { topic_arn: '', phone_number: '+15005550009' })
+  expect(form.Message).toMatch(/^\p{ASCII}*\.\.\. and \d more alerts$/u)
+})
+
+test('the title counts all alerts, and a short second text does not hide that some are missing', async () => {
+  const { json, result } = await sendWithExample('rocketchat', tenAlerts, { text: list, message_text: '@here' })
+  expect([json.attachments[0].title, result.leftOut?.length]).toEqual([expect.stringContaining('FIRING:10'), 7])
 })

@@ -23,7 +23,7 @@ export function episodeStartsAfterFallback({ deliveryStatusOf, last }: Recipient
   return ({ labels, startsAt }) => {
     const status = deliveryStatusOf(labels)
     // Only a resolution in the group's own message counts, because a digest does not close the group's incident.
-    const hasEnd = status.state === 'named' && status.alertStatus === 'resolved' && status.digestKey === undefined
+    const hasEnd = status.state !== 'none' && status.alertStatus === 'resolved' && status.digestKey === undefined
     return hasEnd ? Math.min(startsAt.at, last?.at ?? 0) : 0
   }
 }

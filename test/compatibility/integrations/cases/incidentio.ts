@@ -49,6 +49,7 @@ const cases: readonly IntegrationCase[] = [
     name: 'two large alerts',
     config: minimal,
     steps: [firing(large, { ...large, labels: { ...large.labels, instance: 'db-2' } })],
+    ours: { why: 'long annotations are shortened before an alert is left out', requests: withSecondAlert },
   },
   {
     name: 'an alert that is too large',
@@ -58,6 +59,13 @@ const cases: readonly IntegrationCase[] = [
   ...responseCases(minimal),
 ]
 
+function withSecondAlert(recorded: readonly WireRecord[]): readonly WireRecord[] {
+  const [request] = JSON.parse(JSON.stringify(recorded).replaceAll('x×300000', 'x×174400…'))
+  const [first] = request.json.alerts
+  request.json.alerts.push({ ...first, labels: { ...first.labels, instance: 'db-2' }, fingerprint: 'bfaccc55fd24449c' })
+  return [request]
+}
+
 /** Alertmanager 0.34 also sends route labels. */
 function withRouteLabels(recorded: readonly WireRecord[]): readonly WireRecord[] {
   return recorded.map((request) => ({ ...request, json: { ...(request.json as object), routeLabels: {} } }))
@@ -66,5 +74,6 @@ function withRouteLabels(recorded: readonly WireRecord[]): readonly WireRecord[]
 export const incidentioCases: VendorCases = {
   vendor: 'incidentio',
   normalize: shortenRuns,
-  cases: cases.map((one) => ({ ...one, ours: { why: '0.34 has route labels', requests: withRouteLabels } })),
+  ours: { why: '0.34 has route labels', requests: withRouteLabels },
+  cases,
 }

@@ -1,0 +1,69 @@
+// Shortens an annotation without breaking a URL or the markup in it. A template may print the annotation in any
+// markup, so the rules cover what Markdown, HTML and Slack's format have in common. The functions are pure.
+
+import { urlInText } from '../../model/message/shorten.ts'
+
+export interface Shortening {
+  /** Where to cut, in UTF-16 code units. The result can be longer, so the caller has to measure it. */
+  readonly length: number
+  /** Whether a link at the cut is kept. Otherwise it is dropped. */
+  readonly keepsLinks: boolean
+  readonly ellipsis: string
+}
+
+/** An annotation that is one URL. Rules put label values into its query without encoding their blanks. */
+const onlyUrl = /^\s*https?:\/\/[^\s?]*(?:\?.*)?\n*$/i
+
+/** The parts of a text that a cut must not divide. */
+const indivisible = new RegExp(
+  [
+    /\[[^[\]\n]*\]\((?:[^()\n]|\([^()\n]*\))*\)/, // [text](url)
+    /<[/@#!a-z][^<>\n]*>/, // an HTML tag, or Slack's <url|text>
+    urlInText,
+    /&#?\w+;|\\.|```/,
+    /(?<![\w*_~])(\*\*?|__?|~~?)[^\s*_~][^*_~\n]{0,200}\1/, // emphasis
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'gi',
+)
+
+/** How far after the cut the end of such a part is searched. A longer link is dropped. */
+const maxPartLength = 8000
+
+/** Returns the beginning of an annotation, with an ellipsis. Returns '' if it is a URL that is dropped. */
+export function shortenAnnotation(text: string, shortening: Shortening): string {
+  if (text.length <= shortening.length) return text
+  if (onlyUrl.test(text)) return shortening.keepsLinks ? text : ''
+  const end = safeEnd(text, shortening)
+  if (end === text.length) return text
+  const kept = text.slice(0, end).replace(/[\ud800-\udbff]$/, '')
+  // Without a blank, the ellipsis would become part of a URL before it.
+  const gap = kept.lastIndexOf('://') > kept.lastIndexOf(' ') ? ' ' : ''
+  return kept + gap + shortening.ellipsis + closingMarkup(kept, text.slice(end))
+}
+
+function safeEnd(text: string, { length, keepsLinks }: Shortening): number {
+  const cut = length - 1
+  for (const { 0: part, index: start } of text.slice(0, cut + maxPartLength).matchAll(indivisible)) {
+    if (start >= cut) break
+    const end = start + part.length
+    if (end > cut) return keepsLinks && part.includes('://') && end < cut + maxPartLength ? end : start
+  }
+  return cut
+}
+
+/** Closes the code and the HTML elements that the removed rest would have closed, as around a long stack trace. */
+function closingMarkup(kept: string, rest: string): string {
+  const closers: string[] = []
+  for (const [token, tag] of kept.matchAll(/\\.|```|`|<(\/?(?:[abisu]|pre|code|strong|em|blockquote))(?=[ >])/g)) {
+    const closer = tag === undefined ? token : `</${tag.replace('/', '')}>`
+    const innermost = closers.at(-1)
+    if (closer === innermost && (tag === undefined || tag.startsWith('/'))) closers.pop()
+    else if (!/^(?:\\|<\/)/.test(token) && !innermost?.startsWith('`')) closers.push(closer)
+  }
+  return [...new Set(closers.reverse())]
+    .filter((closer) => rest.includes(closer))
+    .map((closer) => (closer === '```' ? `\n${closer}` : closer))
+    .join('')
+}

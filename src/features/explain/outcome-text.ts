@@ -63,7 +63,9 @@ export function outcomeCells(outcome: Outcome, file: string | undefined): Outcom
   const member = instanceText(sender || undefined)
   const details = [
     suppression && suppressionText(suppression, file),
-    cause && causes[cause],
+    cause === 'left out' && state === 'notified'
+      ? t`a later message had no room for its resolution`
+      : cause && causes[cause],
     state === 'waiting' && outcome.next === undefined && t`for the next notification of its group`,
     error !== undefined && (state === 'failing' || cause === 'failed' ? error : t`the last attempt failed: ${error}`),
     notifiedAt !== undefined && (state !== 'notified' || outcome.at === undefined) && t`notified at ${notifiedAt}`,

@@ -60,14 +60,15 @@ function sinceNotification(decisions: readonly Decision[], notified: Decision, e
   const counts = ({ kind, groupKey }: Decision): boolean =>
     !isSettled || ['notification sent', 'notification held', 'end not sent'].includes(kind) || isDigestKey(groupKey)
   const last = decisions.findLast((entry) => entry.kind !== 'notification unnecessary' && counts(entry)) ?? notified
-  const cause = last.kind === 'end not sent' && ({ cause: 'no send_resolved' } as const)
+  const isEndLeftOut = decisions.some(({ kind, isEnd, at }) => kind === 'alerts left out' && isEnd && at <= episode.at)
+  const cause = last.kind === 'end not sent' ? 'no send_resolved' : isEndLeftOut ? 'left out' : undefined
   // That a later message had no room for the alert takes nothing back.
   const obstacle = last.kind === 'alerts left out' ? undefined : obstacleIn(last, episode)
   return (
     obstacle ?? {
       state: 'notified',
       at: isoTime(notified.at),
-      ...cause,
+      ...(cause && { cause }),
       ...defined({ missing: notified.details?.error }),
     }
   )

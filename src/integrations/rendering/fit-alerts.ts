@@ -30,7 +30,8 @@ interface Extent {
   readonly count: number
   readonly annotations: number
   readonly labels?: number
-  readonly keepsLinks: boolean
+  /** How many of the first alerts keep the links that exceed the length of an annotation. */
+  readonly withLinks: number
 }
 
 /**
@@ -58,15 +59,14 @@ function fitFirstAlerts(payload: Payload, { render, fits, max }: Fitting): Fitte
   const { alerts } = payload
   const shortest = Math.min(ordinaryLength, Math.ceil(max * ordinaryShare))
   const at = (extent: Extent): string => render(partOf(payload, extent))
-  const mostAlerts = (keepsLinks: boolean): Extent => {
-    const extent = { annotations: shortest, keepsLinks }
-    return { ...extent, count: largest(alerts.length, (count) => fits(at({ ...extent, count }))) }
-  }
   // Long links are dropped only if they leave no room for the first alert, or for a change in second place.
   const needed = alerts[1]?.isNew || alerts[1]?.status === 'resolved' ? 2 : 1
-  const withLinks = mostAlerts(true)
-  const withoutLinks = withLinks.count < needed ? mostAlerts(false) : withLinks
-  const best = withLinks.count > 0 && withLinks.count >= withoutLinks.count ? withLinks : withoutLinks
+  let best: Extent = { count: 0, annotations: shortest, withLinks: 0 }
+  for (const withLinks of [alerts.length, 1, 0]) {
+    const count = largest(alerts.length, (count) => fits(at({ ...best, count, withLinks })))
+    if (count > best.count) best = { ...best, count, withLinks }
+    if (count >= needed) break
+  }
   if (best.count === 0 && at({ ...best, count: 1 }).startsWith(at({ ...best, count: alerts.length }))) return undefined
 
   // The long annotations of the kept alerts share the room that is left.
@@ -92,9 +92,9 @@ export function fitAlertsAndTexts(all: Payload, fitting: Fitting): string {
   const payload = sorted(all)
   const most = message.length
   const stages: readonly ((size: number) => Extent)[] = [
-    (size) => ({ count: 1, annotations: minLabelLength + size, keepsLinks: true }),
-    (size) => ({ count: 1, annotations: 1 + size, keepsLinks: false }),
-    (size) => ({ count: 1, annotations: 1, labels: minLabelLength + size, keepsLinks: false }),
+    (size) => ({ count: 1, annotations: minLabelLength + size, withLinks: 1 }),
+    (size) => ({ count: 1, annotations: 1 + size, withLinks: 0 }),
+    (size) => ({ count: 1, annotations: 1, labels: minLabelLength + size, withLinks: 0 }),
   ]
   for (const extentOf of stages) {
     const at = (size: number): string => render(partOf(payload, extentOf(size)))
@@ -114,25 +114,27 @@ function sorted(payload: Payload): Payload {
 }
 
 function partOf(payload: Payload, extent: Extent): Payload {
-  const { count, annotations: length, labels: labelLength = Number.POSITIVE_INFINITY, keepsLinks } = extent
-  const shortening = { length, keepsLinks, ellipsis: ellipsisFor(payload) }
-  const labels = shortener(labelLength, (value) => truncateRunes(value, labelLength))
-  const annotations = shortener(length, (value) => shortenAnnotation(value, shortening))
+  const { count, annotations: length, labels: labelLength = Number.POSITIVE_INFINITY, withLinks } = extent
+  const ellipsis = ellipsisFor(payload)
+  const labels = (set: LabelSet): LabelSet => shortened(set, labelLength, (value) => truncateRunes(value, labelLength))
+  const annotations = (set: LabelSet, index: number): LabelSet =>
+    shortened(set, length, (value) => shortenAnnotation(value, { length, ellipsis, keepsLinks: index < withLinks }))
   return {
     ...payload,
-    alerts: payload.alerts.slice(0, count).map(({ alert, ...rest }) => ({
+    alerts: payload.alerts.slice(0, count).map(({ alert, ...rest }, index) => ({
       ...rest,
-      alert: { ...alert, labels: labels(alert.labels), annotations: annotations(alert.annotations) },
+      alert: { ...alert, labels: labels(alert.labels), annotations: annotations(alert.annotations, index) },
     })),
     truncatedAlerts: payload.truncatedAlerts + payload.alerts.length - count,
     commonLabels: labels(payload.commonLabels),
-    commonAnnotations: annotations(payload.commonAnnotations),
+    commonAnnotations: annotations(payload.commonAnnotations, 0),
   }
 }
 
-function shortener(length: number, shorten: (value: string) => string): (set: LabelSet) => LabelSet {
-  return (set) =>
-    set.values.every((value) => value.length <= length) ? set : LabelSet.fromSorted(set.names, set.values.map(shorten))
+function shortened(set: LabelSet, length: number, shorten: (value: string) => string): LabelSet {
+  return set.values.every((value) => value.length <= length)
+    ? set
+    : LabelSet.fromSorted(set.names, set.values.map(shorten))
 }
 
 /**

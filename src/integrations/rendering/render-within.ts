@@ -26,7 +26,7 @@ export interface ListField {
 export function renderWithin(input: Source, payload: Payload, field: ListField): string {
   const { limit, outlineLimit = limit } = field
   if (field.template === '') return ''
-  const render = listRenderer(input, field)
+  const render = listRenderer(input, payload, field)
   const within = ({ max, sizeOf }: Limit): Fitting => ({ render, max, fits: (text) => sizeOf(text) <= max })
   return truncateList(fitAlerts(payload, within(limit), within(outlineLimit)).message, payload, limit)
 }
@@ -37,6 +37,7 @@ export function renderWithin(input: Source, payload: Payload, field: ListField):
  */
 export function listRenderer(
   input: Source,
+  whole: Payload,
   { option, template }: Pick<ListField, 'option' | 'template'>,
 ): Fitting['render'] {
   return (payload) => {
@@ -44,19 +45,24 @@ export function listRenderer(
     let hasCount = false
     const text = optionRenderer(input, { ...payload, onCountRead: () => (hasCount = true) })(option, template)
     const isForProgram = /^\s*["[{]/.test(text) && isJson(text)
-    return hasCount || isForProgram ? text : text + noticeOf(payload.truncatedAlerts, payload)
+    return hasCount || isForProgram ? text : text + noticeOf(payload, whole)
   }
 }
 
 /** Truncates a list that is too long although it has only one alert. The line that counts the others is kept. */
 export function truncateList(text: string, payload: Payload, limit: Limit): string {
   if (limit.sizeOf(text) <= limit.max) return text
-  const line = noticeOf(payload.alerts.length - 1, payload)
-  const notice = text.endsWith(line) ? line : ''
+  const [notice = ''] = /\n\S+ and \d+ more alert[\w ,]*$/.exec(text.slice(-80)) ?? []
   return truncateTo(text, { ...limit, max: limit.max - limit.sizeOf(notice) }, ellipsisFor(payload)) + notice
 }
 
-/** The line has no character that is markup in any chat. */
-function noticeOf(count: number, payload: Payload): string {
-  return `\n${ellipsisFor(payload)} and ${count} more ${count === 1 ? 'alert' : 'alerts'}`
+/**
+ * A message with one firing and 49 resolved alerts looks like the end of an outage, so the line says how many of the
+ * missing alerts fire. It has no character that is markup in any chat.
+ */
+function noticeOf(part: Payload, whole: Payload): string {
+  const firingIn = ({ alerts }: Payload): number => alerts.filter(({ status }) => status === 'firing').length
+  const [count, missing] = [part.truncatedAlerts, firingIn(whole) - firingIn(part)]
+  const detail = missing > 0 && firingIn(part) < part.alerts.length ? `, ${missing} firing` : ''
+  return `\n${ellipsisFor(part)} and ${count} more ${count === 1 ? 'alert' : 'alerts'}${detail}`
 }

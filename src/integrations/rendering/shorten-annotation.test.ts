@@ -17,11 +17,24 @@ test.each<[string, string, string?]>([
   ['is **very ^full** now', 'is …'],
   ['disk_free is ^below min_free', 'disk_free is …'],
   ['run `df ^-h` now', 'run `df …`'],
-  ['```\nat `x ^y\n```', '```\nat `x …\n```'],
+  ['```\nat `x ^y```', '```\nat `x …\n```'],
   ['it`s <b> ^full', 'it`s <b> …'],
   ['hot \ud83d^\udd25 disk', 'hot …'],
 ])('%j', (marked, kept, dropped = kept) => {
   const shorten = (keepsLinks: boolean) =>
     shortenAnnotation(marked.replace('^', ''), { length: marked.indexOf('^') + 1, keepsLinks, ellipsis: '…' })
   expect([shorten(true), shorten(false)]).toEqual([kept, dropped])
+})
+
+const frames = 'at x.y\n'.repeat(100)
+
+test.each([
+  [
+    `\`\`\`\n${frames}Error: full\n\`\`\`\nhttps://logs.example`,
+    /^```\nat[^`]*…[^`]*Error: full\n```\nhttps:..logs.example$/,
+  ],
+  [`<pre>${frames}</pre>${'x'.repeat(99)}\nCall us`, /…<\/pre>\nCall us$/],
+  [`${frames}<pre>${frames}</pre>`, /^[^<]*…$/],
+])('the last lines are kept, unless their markup begins in the removed part (%#)', (text, expected) => {
+  expect(shortenAnnotation(text, { length: 150, keepsLinks: true, ellipsis: '…' })).toMatch(expected)
 })

@@ -31,16 +31,29 @@ const indivisible = new RegExp(
 /** How far after the cut the end of such a part is searched. A longer link is dropped. */
 const maxPartLength = 8000
 
-/** Returns the beginning of an annotation, with an ellipsis. Returns '' if it is a URL that is dropped. */
+/** The share of the length that the last lines may take. A stack trace often ends with the error, or with a link. */
+const tailShare = 1 / 3
+
+/**
+ * Returns the beginning of an annotation, an ellipsis, and its last lines if they are short. Returns '' if it is a URL
+ * that is dropped.
+ */
 export function shortenAnnotation(text: string, shortening: Shortening): string {
-  if (text.length <= shortening.length) return text
-  if (onlyUrl.test(text)) return shortening.keepsLinks ? text : ''
-  const end = safeEnd(text, shortening)
-  if (end === text.length) return text
-  const kept = text.slice(0, end).replace(/[\ud800-\udbff]$/, '')
+  const { length, keepsLinks, ellipsis } = shortening
+  if (text.length <= length) return text
+  if (onlyUrl.test(text)) return keepsLinks ? text : ''
+  const lineBreak = text.indexOf('\n', text.length - Math.floor(length * tailShare))
+  const tail = lineBreak < 0 ? '' : text.slice(lineBreak)
+  const body = text.slice(0, text.length - tail.length)
+  const end = safeEnd(body, { ...shortening, length: length - tail.length })
+  if (end === body.length) return text
+  const head = body.slice(0, end).replace(/[\ud800-\udbff]$/, '')
   // Without a blank, the ellipsis would become part of a URL before it.
-  const gap = kept.lastIndexOf('://') > kept.lastIndexOf(' ') ? ' ' : ''
-  return kept + gap + shortening.ellipsis + closingMarkup(kept, text.slice(end))
+  const marked = head + (head.lastIndexOf('://') > head.lastIndexOf(' ') ? ' ' : '') + ellipsis
+  const [openInHead, openInBody] = [closersOf(head), tail === '' ? [] : closersOf(body)]
+  if (`${openInHead}` === `${openInBody}`) return marked + tail
+  const closing = openInHead.filter((closer) => text.includes(closer, end)).join('')
+  return marked + closing.replace('```', '\n```') + (openInBody.length === 0 ? tail : '')
 }
 
 function safeEnd(text: string, { length, keepsLinks }: Shortening): number {
@@ -53,17 +66,14 @@ function safeEnd(text: string, { length, keepsLinks }: Shortening): number {
   return cut
 }
 
-/** Closes the code and the HTML elements that the removed rest would have closed, as around a long stack trace. */
-function closingMarkup(kept: string, rest: string): string {
+/** Returns what closes the code and the HTML elements that are open at the end of a text, the innermost first. */
+function closersOf(text: string): readonly string[] {
   const closers: string[] = []
-  for (const [token, tag] of kept.matchAll(/\\.|```|`|<(\/?(?:[abisu]|pre|code|strong|em|blockquote))(?=[ >])/g)) {
+  for (const [token, tag] of text.matchAll(/\\.|```|`|<(\/?(?:[abisu]|pre|code|strong|em|blockquote))(?=[ >])/g)) {
     const closer = tag === undefined ? token : `</${tag.replace('/', '')}>`
     const innermost = closers.at(-1)
     if (closer === innermost && (tag === undefined || tag.startsWith('/'))) closers.pop()
     else if (!/^(?:\\|<\/)/.test(token) && !innermost?.startsWith('`')) closers.push(closer)
   }
   return [...new Set(closers.reverse())]
-    .filter((closer) => rest.includes(closer))
-    .map((closer) => (closer === '```' ? `\n${closer}` : closer))
-    .join('')
 }

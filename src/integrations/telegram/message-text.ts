@@ -49,7 +49,7 @@ export function messageText(input: RequestInput<TelegramConfig>): {
     { ...payload, markup: byParseMode[parseMode] ?? markups.inert },
     {
       max: maxVisibleLength + maxHiddenBytes,
-      render: listRenderer(source, { option: 'message', template: message }),
+      render: listRenderer(source, payload, { option: 'message', template: message }),
       fits,
     },
   )

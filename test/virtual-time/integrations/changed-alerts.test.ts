@@ -139,3 +139,9 @@ test("the guide's payload has only the changes, and all alerts in a repeat", asy
     ['345', ''],
   ])
 })
+
+test('the explanation says that a resolution was left out', async () => {
+  const hook = withReceiver('webhook_configs: [{ url: "http://receiver.test", max_alerts: 1 }]')
+  const { causes } = await play(hook, [five.slice(0, 2), [{ ...crashingPod(1), endsAt: '2026-01-05T12:10:00Z' }]])
+  expect(causes[0]).toContain('notified at 30s: a later message had no room for its resolution')
+})

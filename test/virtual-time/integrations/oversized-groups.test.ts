@@ -4,7 +4,7 @@
 
 import { expect, test } from 'vitest'
 import { integrations } from '../../../src/integrations/registry.ts'
-import { deliveredAlert, deliveryOf } from '../../support/delivery.ts'
+import { deliveredAlert, deliveryOf, resolvedAt } from '../../support/delivery.ts'
 import { sendWithExample } from '../../support/integrations/vendor-limits.ts'
 
 const description = 'Größe 🔥 & <b> '.repeat(40)
@@ -109,4 +109,15 @@ test('an SMS gets no character that needs a wider encoding', async () => {
 test('the title counts all alerts, and a short second text does not hide that some are missing', async () => {
   const { json, result } = await sendWithExample('rocketchat', tenAlerts, { text: list, message_text: '@here' })
   expect([json.attachments[0].title, result.leftOut?.length]).toEqual([expect.stringContaining('FIRING:10'), 7])
+})
+
+test('the first alert keeps its URL if there is room for one', async () => {
+  const { form } = await sendWithExample('pushover', withAnnotations({ url: `${url}0` }, { url: `${url}1` }))
+  expect(form.message?.match(/Alert\d|https|end\d/g)).toEqual(['Alert0', 'https', 'end0', 'Alert1'])
+})
+
+test('a message with resolutions says how many of the missing alerts fire', async () => {
+  const alerts = tenAlerts.alerts.map((alert, index) => (index < 4 ? alert : { ...alert, endsAt: resolvedAt }))
+  const { json } = await sendWithExample('telegram', { ...deliveryOf(alerts), reason: 'some alerts resolved' })
+  expect(json.text).toMatch(/\n… and 7 more alerts, 3 firing$/)
 })

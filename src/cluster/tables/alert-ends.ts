@@ -5,14 +5,15 @@
 // alert for a while. The end of any other alert becomes a record, which lasts for as long as the alert would have
 // fired.
 //
-// A timeout becomes a record too. Another instance may have extended the alert, and would page it again.
+// A timeout becomes a record too. Another instance may have extended the alert, and would page it again. So does the
+// end of an alert that was firing when an instance left, because that instance extends the alert when it returns.
 
 import * as v from 'valibot'
 import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
 import type { Group } from '../../alerting/dispatch/group.ts'
 import { LastNotification } from '../../alerting/notification-log/last-notification.ts'
 import type { NotificationLog } from '../../alerting/notification-log/notification-log.ts'
-import { type Alert, isFromRule, isResolvedAt } from '../../model/alert.ts'
+import { type Alert, hasExpired, isFromRule, isResolvedAt } from '../../model/alert.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import { asPosted, isUnconfirmed } from '../../model/extension.ts'
@@ -39,6 +40,9 @@ const recently: Duration = 30 * second
 /** As long as a deleted record is remembered. */
 const maxAge: Duration = 90 * day
 
+/** After a longer absence, an instance keeps its old alerts as unconfirmed, but the others refuse them. */
+const maxAbsence: Duration = 7 * day
+
 /** Versions of the alert from before `at` end at `endsAt`. */
 interface AlertEnd {
   readonly at: Instant
@@ -50,7 +54,7 @@ export interface AlertEndsOptions {
   readonly clock: Clock
   readonly scheduler: FairScheduler
   readonly records: RecordStore
-  readonly alerts: Pick<AlertStore, 'get' | 'put'>
+  readonly alerts: Pick<AlertStore, 'get' | 'put' | 'includingPendingResolves'>
   readonly notificationLog: Pick<NotificationLog, 'onMerge'>
   readonly groupsWithKey: (key: string) => readonly Pick<Group, 'alerts'>[]
   /** Whether the flags name other instances. Otherwise, nothing is remembered until one has joined. */
@@ -62,10 +66,13 @@ export class AlertEnds {
   readonly #ends: RecordCollection<AlertEnd>
   /** The ends that are still to be written, by fingerprint. */
   readonly #unwritten = new Map<string, AlertEnd & { readonly expiresAt: Instant }>()
+  /** When an instance last left. At first this is the start, because one may have been away by then. */
+  #leftAt: Instant
 
   constructor(options: AlertEndsOptions) {
     const { bus, records, notificationLog, hasOthers } = options
     this.#options = options
+    this.#leftAt = options.clock.now()
     this.#ends = records.collection({ name: 'alert ends', decode })
     this.#ends.subscribe(({ key, isReplicated }) => {
       if (isReplicated) this.#endOwn(key)
@@ -113,8 +120,30 @@ export class AlertEnds {
   }
 
   #remember(): void {
-    this.#options.bus.on('alert changed', (event) => this.#changed(event))
-    this.#options.bus.on('alerts timed out', ({ alerts }) => this.#timedOut(alerts))
+    const { bus } = this.#options
+    bus.on('alert changed', (event) => {
+      this.#changed(event)
+      this.#rememberForAbsent(event.alert, event.now)
+    })
+    bus.on('alerts timed out', ({ alerts }) => this.#timedOut(alerts))
+    bus.on('cluster changed', ({ change }) => change === 'left' && this.#instanceLeft())
+  }
+
+  /** A crash is noticed only after some seconds, so the instance may have missed the latest ends too. */
+  #instanceLeft(): void {
+    const now = this.#options.clock.now()
+    this.#leftAt = now
+    for (const alert of this.#options.alerts.includingPendingResolves())
+      if (alert.updatedAt.at > now - recently) this.#rememberForAbsent(alert, now)
+  }
+
+  #rememberForAbsent(alert: Alert, now: Instant): void {
+    const { labels, startsAt, endsAt, updatedAt } = alert
+    if (startsAt.at > this.#leftAt || hasExpired(alert) || !isFromRule(alert)) return
+    const known = this.#ends.get(labels.fingerprint)
+    if (this.#unwritten.has(labels.fingerprint) || (known && known.endsAt >= startsAt.at)) return
+    const expiresAt = now + (known ? maxAge : maxAbsence)
+    this.#writeSoon(labels.fingerprint, { at: updatedAt.at, endsAt: endsAt.at, expiresAt })
   }
 
   /**
@@ -148,9 +177,13 @@ export class AlertEnds {
       (previous?.endsAt.at ?? 0) < endsAt.at &&
       recordedAt < now - recently
     if (recordedAt >= updatedAt.at || !(isCutShort || isUnexpected)) return
-    const isIdle = this.#unwritten.size === 0
     const expiresAt = Math.min(isCutShort ? previous.endsAt.at : Number.POSITIVE_INFINITY, now + maxAge)
-    this.#unwritten.set(labels.fingerprint, { at: updatedAt.at, endsAt: endsAt.at, expiresAt })
+    this.#writeSoon(labels.fingerprint, { at: updatedAt.at, endsAt: endsAt.at, expiresAt })
+  }
+
+  #writeSoon(fingerprint: string, end: AlertEnd & { readonly expiresAt: Instant }): void {
+    const isIdle = this.#unwritten.size === 0
+    this.#unwritten.set(fingerprint, end)
     if (isIdle) void this.#write()
   }
 

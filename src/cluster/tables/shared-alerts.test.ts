@@ -225,3 +225,17 @@ test('an unconfirmed alert is needed only where it is unknown, and in Redis only
     false,
   ])
 })
+
+test.each([
+  ['is refused by an instance that was running at its last post', second, false],
+  ['is accepted by an instance that has started since', -second, true],
+])('an unconfirmed alert of an hour ago %s', async (_, sinceStart, isAccepted) => {
+  const { clock, here, there, post, unsubscribe } = setUp()
+  for (const stop of unsubscribe) stop()
+  post([here])
+  const posted = { ...(here.alerts.get(fingerprint) as Alert), updatedAt: timestampOf(clock.now() + sinceStart) }
+  here.alerts.replace([withEnd(posted, clock.now() + 75 * minute)])
+  await clock.advance(hour)
+  await there.table.merge((here.table.find(fingerprint) as SharedRow).bytes)
+  expect(there.alerts.get(fingerprint) !== undefined).toBe(isAccepted)
+})

@@ -51,12 +51,14 @@ export class SharedAlerts implements SharedTable {
   readonly #parser = new LabelSetParser()
   /** The fingerprints of changed alerts that are still to be announced. */
   readonly #changed = new Set<string>()
+  readonly #startedAt: Instant
   #timer: Timer | undefined
   /** True while alerts of another instance are stored. They are not announced again. */
   #isMerging = false
 
   constructor(options: SharedAlertsOptions) {
     this.#options = options
+    this.#startedAt = options.clock.now()
   }
 
   *keys(): Generator<string> {
@@ -116,7 +118,8 @@ export class SharedAlerts implements SharedTable {
       // The other instance may have been down, or Redis may have had no update. `AlertEnds` shares real timeouts.
       if (isTimedOutAt(offered, clock.now())) return []
       const known = alerts.find(offered.labels.fingerprint)
-      return offered.extension && known ? [] : (newerAlert(ends?.apply(offered) ?? offered, known) ?? [])
+      if (offered.extension && (known || this.#hasForgotten(offered))) return []
+      return newerAlert(ends?.apply(offered) ?? offered, known) ?? []
     })
     this.#isMerging = true
     // `put` emits its events before it returns the promise, so the flag is needed only during the call.
@@ -154,6 +157,14 @@ export class SharedAlerts implements SharedTable {
       this.#timer = undefined
       this.#changed.clear()
     }
+  }
+
+  /**
+   * Whether an unknown alert has ended here and was deleted. This instance was running when `HostDown` was posted at
+   * 03:00, so it had the alert. A replica that returns at 04:00 must not bring it back as unconfirmed.
+   */
+  #hasForgotten({ updatedAt }: Alert): boolean {
+    return this.#startedAt < updatedAt.at && updatedAt.at < this.#options.clock.now() - endRetention
   }
 
   /** Throws an Error when the value is not an alert. */

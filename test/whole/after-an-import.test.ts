@@ -30,6 +30,8 @@ interface Move {
   readonly starts: Readonly<Record<number, number>>
   /** The second at which the play ends. */
   readonly until?: number
+  /** The name of an alert whose explanation at the end is added to the result. */
+  readonly explains?: string
 }
 
 function labelsOf(alert: string) {
@@ -47,7 +49,7 @@ function logOf(notified: Move['notified'], now: number): Buffer {
 }
 
 /** Returns the alerts of each notification. */
-async function play({ notified, resends, starts, until = 600 }: Move): Promise<readonly string[]> {
+async function play({ notified, resends, starts, until = 600, explains }: Move): Promise<readonly string[]> {
   await using scratch = await scratchDirectory()
   const members = Array.from(new Set(Object.values(starts)), () => ({
     storage: memoryStorage(),
@@ -98,6 +100,10 @@ async function play({ notified, resends, starts, until = 600 }: Move): Promise<r
     if (index !== undefined) await start(index)
     if (alert !== undefined) await resend(alert)
   }
+  if (explains) {
+    const url = `/api/tocsin/v1/explain?fingerprint=${LabelSet.fromRecord(labelsOf(explains)).fingerprint}`
+    sent.push((await world.finish(members[0]!.app!.server.inject({ url }))).json().summary)
+  }
   for (const { app } of members) if (app) await world.finish(app.close())
   return sent
 }
@@ -139,5 +145,12 @@ test('a server that keeps restarting closes an incident', async () => {
   const starts = Object.fromEntries(Array.from({ length: 10 }, (_, index) => [index * 60, 0]))
   expect(await play({ notified: ['Gone@x', 'Down@x'], resends: { 10: '-Down@x' }, starts })).toEqual([
     'resolved Down@x',
+  ])
+})
+
+test('the explanation says why a resolution waits, and until when', async () => {
+  const move = { notified: ['Down@x'], resends: { 10: '-Down@x' }, starts: { 0: 0 }, until: 30, explains: 'Down@x' }
+  expect(await play(move)).toEqual([
+    expect.stringMatching(/Next: .*T12:02:10.* not reported as resolved before .*T12:02:10/s),
   ])
 })

@@ -15,6 +15,7 @@ import type { GroupWaits } from '../escalation/group-waits.ts'
 import { answerOf } from '../escalation/progress.ts'
 import type { FlushContext } from '../flush/flush-context.ts'
 import { previewStages, type StageResult } from '../flush/remove-suppressed.ts'
+import { mustPostponeResolutions } from '../flush/unconfirmed-rules.ts'
 import { LastNotification } from '../notification-log/last-notification.ts'
 import type { Suppression } from '../pipeline/pipeline.ts'
 import { isShift } from '../pipeline/shifts.ts'
@@ -50,6 +51,8 @@ interface ForecastFlush extends StageResult {
   readonly passing: ReadonlySet<Alert>
   /** When a suppression, an acknowledgement or a shift ends next. */
   readonly changesAt: Instant
+  /** When the group is flushed early, because its alerts no longer wait for the `StartupGracePeriod`. */
+  readonly earlyFlushAt: Instant
 }
 
 interface HeldAlert {
@@ -135,7 +138,7 @@ export class Forecaster {
         last = last.without(dropped.map(({ labels, isNew }) => ({ labels, status: isNew ? 'nothing' : undefined })))
         dropAt = never
       }
-      const { notification: passed, isPostponed, changesAt } = this.#flushAt(at, { hasResolved })
+      const { notification: passed, isPostponed, changesAt, earlyFlushAt } = this.#flushAt(at, { hasResolved })
       const notification = withLatestRenotify((isStep ? undefined : waits?.withNextStep(passed)) ?? passed, reasons)
       const update = loops.updateFor(notification, { last, sendResolved })
       if (update?.alerts.some(({ labels }) => labels.equals(about ?? labels))) {
@@ -148,10 +151,11 @@ export class Forecaster {
       // only another change can cause a message.
       const repeatAt = (last?.repeatsFrom ?? never) + notification.repeatInterval + 1
       const freeAt = about === undefined ? 0 : this.#endOfSuppressions(about, at)
-      scheduled = firstFlushFrom(
+      const regular = firstFlushFrom(
         Math.max(at + 1, freeAt || Math.min(repeatAt > at ? repeatAt : never, changesAt, dropAt)),
         this.#flushes,
       )
+      scheduled = Math.min(regular, earlyFlushAt)
     }
   }
 
@@ -225,9 +229,23 @@ export class Forecaster {
     const result = previewStages({ ...snapshot, alerts }, { at, onStopped }, this.#context)
     for (const { labels } of result.notification.alerts)
       changesAt = Math.min(changesAt, acknowledgements.endOf(labels.fingerprint, at) ?? never)
-    const flush = { ...result, passing: new Set(result.notification.alerts), changesAt }
+    const flush = { ...this.#inGracePeriod(result, alerts), passing: new Set(result.notification.alerts), changesAt }
     this.#results.set(`${at} ${hasResolved}`, flush)
     return flush
+  }
+
+  /** Applies what the phases `scheduleEarlyFlush` and `postponeResolutions` do after a start. */
+  #inGracePeriod(result: StageResult, alerts: readonly Alert[]): StageResult & Pick<ForecastFlush, 'earlyFlushAt'> {
+    const { notification } = result
+    const { now } = notification
+    const waitsUntil = (alert: Alert): Instant => this.#context.unconfirmed.waitsUntil(alert, now)
+    const isWaiting = (alert: Alert): boolean => waitsUntil(alert) > now
+    const earlyFlushAt = alerts
+      .filter((alert) => !alert.extension && isWaiting(alert))
+      .reduce((first, alert) => Math.min(first, waitsUntil(alert)), never)
+    return mustPostponeResolutions({ alerts, now }, isWaiting, () => notification.alerts)
+      ? { notification: { ...notification, alerts: [] }, isPostponed: true, earlyFlushAt }
+      : { ...result, earlyFlushAt }
   }
 
   /** Returns 0 if the alert is not suppressed at this time. */

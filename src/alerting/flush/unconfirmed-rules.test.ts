@@ -68,3 +68,14 @@ test('alerts that were not due before stay so, and are listed once', () => {
 test('a forecast assumes that an alert is resent before it times out', () => {
   expect(withUnconfirmed(afterReboot('A', 'A'), isIn(''), noon - 2 * minute).isUnconfirmed).toBe(false)
 })
+
+test("a resolution also waits if a peer's incident arrives after the first old alert", async () => {
+  const bench = await FlushBench.start()
+  const old = { startsAt: timestampOf(noon - 2 * hour), generatorURL: 'http://prometheus.test' }
+  await bench.post('db-1', old)
+  await bench.until('10s')
+  const firing = ['db-1', 'db-2'].map((name) => labelsOf(name).fingerprint)
+  bench.notificationLog.merge([...bench.notificationLog.entries()].map((own) => ({ ...own, at: own.at + 1, firing })))
+  await bench.post('-db-1', old)
+  expect(await bench.runPhase(postponeResolutions)).toEqual({ passed: undefined, isDelivered: false })
+})

@@ -1,7 +1,7 @@
 // The two minutes in which Prometheus resends its alerts to an instance that does not know them: after a start without
 // stored alerts, or a long downtime. Each rule is sent at a time of its own. `HighLatency` may arrive at 10:00:05, and
 // `HostDown`, which has inhibited it for hours, at 10:00:40. So an old alert that a rule may inhibit waits until the
-// period ends. After a start without alerts but with open incidents, resolutions wait too: see
+// period ends. After a start without alerts but with incidents that others have opened, resolutions wait too: see
 // `mustPostponeResolutions`.
 
 import * as v from 'valibot'
@@ -38,6 +38,8 @@ const storedStart = v.object({ from: storedInstant, firstRoundUntil: v.optional(
 export class StartupGracePeriod {
   readonly #options: GracePeriodOptions
   readonly #table: Table<StartRow>
+  /** Whether the process has started with open incidents, but without their alerts. */
+  readonly #hadIncidents: boolean
   /** The time in which this instance received nothing. An alert that has begun in it is *old*. */
   #gap: { readonly from: Instant; readonly to: Instant }
   #hasData: boolean
@@ -58,6 +60,7 @@ export class StartupGracePeriod {
       ({ labels }) => !alerts.isCopy(labels.fingerprint),
     )
     const from = own.reduce((latest, { updatedAt }) => Math.max(latest, updatedAt.at), 0)
+    this.#hadIncidents = from === 0 && options.notificationLog.openReceivers('all paths').size > 0
     this.#hasData = last !== undefined || from > 0
     // An alert that began just before a restart is an ordinary new one.
     this.#gap = { from, to: startedAt - (this.#hasData ? maxResendWait : 0) }
@@ -86,6 +89,7 @@ export class StartupGracePeriod {
     const isOld = this.#gap.from < startsAt.at && startsAt.at < this.#gap.to
     if ((!isOld && startsAt.at >= startedAt) || !isFromRule(alert)) return undefined
     if (isOld) this.#beganAt ??= this.#begin(alert)
+    if (this.#beganAt && this.#gap.from === 0) this.#postponeResolutions(this.#beganAt + maxResendWait)
     if (isResolvedAt(alert, now)) return this.#resolutionsWaitUntil
     // `resendPause` needs the stored alert, because the copy in a notification has no `endsAt`.
     const end = isOld ? (this.#beganAt ?? 0) + resendPause(alerts.find(labels.fingerprint) ?? alert) : 0
@@ -94,15 +98,22 @@ export class StartupGracePeriod {
   }
 
   #begin({ labels, updatedAt }: Alert): Instant {
-    const { clock, alerts, notificationLog } = this.#options
+    const { clock, alerts } = this.#options
     // The alert comes from an instance that was running meanwhile, and that has passed on the inhibiting alerts too.
     if (this.#hasData && alerts.isCopy(labels.fingerprint)) return 0
-    const beganAt = Math.min(clock.now(), Math.max(updatedAt.at, this.#options.startedAt))
-    if (this.#gap.from === 0 && notificationLog.openReceivers('all paths').size > 0) {
-      this.#resolutionsWaitUntil = beganAt + maxResendWait
-      this.#record(this.#resolutionsWaitUntil)
-    }
-    return beganAt
+    return Math.min(clock.now(), Math.max(updatedAt.at, this.#options.startedAt))
+  }
+
+  /**
+   * This process knows all alerts of the incidents that it has opened itself, so those need no wait. The incidents of a
+   * peer may arrive later than the first old alert.
+   */
+  #postponeResolutions(until: Instant): void {
+    const { notificationLog, clock } = this.#options
+    if (until <= Math.max(this.#resolutionsWaitUntil, clock.now())) return
+    if (!this.#hadIncidents && notificationLog.openReceivers('opened by others').size === 0) return
+    this.#resolutionsWaitUntil = until
+    this.#record(until)
   }
 
   #record(firstRoundUntil?: Instant): void {

@@ -15,8 +15,8 @@ export interface ExplainDeps extends ApiDeps, Pick<PastDeps, 'routePast'> {
   readonly history: HistoryReader | undefined
   /** What other features add. */
   readonly sections: readonly ExplanationSection[]
-  /** See `CurrentState.awaitsResend`. */
-  awaitsResend(alert: Alert): boolean
+  /** See `UnconfirmedAlerts.waitsUntil`. */
+  waitsUntil(alert: Alert, at: Instant): Instant
   /** See `explainAlert`. */
   explain(labels: LabelSet, at: Instant): AlertExplanation
 }

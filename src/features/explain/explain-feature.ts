@@ -19,7 +19,7 @@ export function explainFeature({ api, coordinator, installed, options }: Needs):
     history,
     sections: installed.all.flatMap(({ explanation }) => explanation ?? []),
     explain: (labels, at) => explainAlert(labels, at, coordinator.flushContext),
-    awaitsResend: coordinator.deliveries.currentState.awaitsResend,
+    waitsUntil: (alert, at) => coordinator.unconfirmed.waitsUntil(alert, at),
     routePast: async (labels, at) => pastConfigs?.route(labels, at),
   })
   return { routes: [route] }

@@ -5,7 +5,7 @@ import type { ExplainedGroup } from '../../alerting/explain/explain-alert.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { isUnconfirmed } from '../../model/extension.ts'
-import { type Duration, second } from '../../model/time/instant.ts'
+import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import type { ExplainDeps, Findings, Subject } from './explain-deps.ts'
 import { explainFromHistory } from './explain-from-history.ts'
 import { missedInhibitionText, refusedPartsSummary } from './explanation-text.ts'
@@ -31,7 +31,9 @@ export async function explainLive(
   const explained = deps.explain(labels, at)
   const { loaded: config, parts = [] } = deps.operation()
   const alert = alerts.get(labels.fingerprint)
-  const context: LiveContext = { ...deps, labels, now: clock.now(), isWaiting: !!alert && deps.awaitsResend(alert) }
+  const now = clock.now()
+  const waitsUntil = alert ? deps.waitsUntil(alert, now) : 0
+  const context: LiveContext = { ...deps, labels, now, isWaiting: waitsUntil > now }
   const endedAt = alert !== undefined && isResolvedAt(alert, clock.now()) ? isoTime(alert.endsAt.at) : undefined
   const find = alert !== undefined && endedAt === undefined ? firingOutcomes : notFiringOutcomes
   return {
@@ -42,6 +44,12 @@ export async function explainLive(
       ...deps.sections.map((section) => section.explain(labels, at)),
       {
         sentences: alert && !endedAt && isUnconfirmed(alert, clock.now()) ? [unconfirmedSentence(alert, context)] : [],
+      },
+      {
+        sentences:
+          alert && !isUnconfirmed(alert, now) && waitsUntil > at
+            ? gracePeriodSentences(waitsUntil, endedAt, explained.groups)
+            : [],
       },
       {
         sentences: endedAt
@@ -62,6 +70,24 @@ function unconfirmedSentence(alert: Alert, { isWaiting }: LiveContext): string {
   const [since, until] = [alert.updatedAt, alert.endsAt].map(({ at }) => isoTime(at))
   const effect = isWaiting ? 'causes no notification' : 'is not repeated'
   return `The alert is unconfirmed: it has not been resent since ${since}. Until it is, it ${effect}. Without a resend, it resolves at ${until}.`
+}
+
+/** See `StartupGracePeriod`. */
+function gracePeriodSentences(
+  until: Instant,
+  endedAt: string | undefined,
+  groups: readonly ExplainedGroup[],
+): readonly string[] {
+  const cause = 'The alert began while Tocsin was not running.'
+  if (endedAt === undefined)
+    return [
+      `${cause} It causes no notification until ${isoTime(until)}, because an alert that inhibits it may still arrive.`,
+    ]
+  return groups.some(({ hasEnded }) => hasEnded)
+    ? [
+        `${cause} Its group is not reported as resolved before ${isoTime(until)}, because other alerts of the group may still arrive.`,
+      ]
+    : []
 }
 
 interface LiveSubject extends Subject {

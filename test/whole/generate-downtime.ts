@@ -28,7 +28,35 @@ export function downtimeScenario(dice: Dice): Scenario {
     ...postedAlerts.flatMap((alert) => faultsOf(dice, { alert, downAt, members })),
     ...dice.pick(downtimesOf(dice, members))(downAt),
   ]
-  return { members, setup, lifetime: 5 * minute, prometheus, steps: inOrder(steps) }
+  const scenario = { members, setup, lifetime: 5 * minute, prometheus, steps: inOrder(steps) }
+  if (!dice.oneIn(4)) return scenario
+  const holds = { ...prometheus.holds, DiskFull: 0 }
+  return { ...scenario, prometheus: { ...prometheus, holds }, steps: inOrder(curedWhileDown(dice, members, downAt)) }
+}
+
+/**
+ * `DatabaseDown` ends while a machine reboots, or while a replica is away for an hour. Afterwards, `DiskFull` of the
+ * same team has two short outages.
+ */
+function curedWhileDown(dice: Dice, members: number, downAt: number): readonly Step[] {
+  const member = dice.below(members)
+  const backAt = downAt + (members > 1 ? 70 : dice.pick([2, 6])) * minute
+  const firstAt = backAt + minute + dice.below(5 * minute)
+  const reboot: readonly Step[] = [
+    { at: downAt, do: 'stop prometheus' },
+    { at: backAt, do: 'start prometheus' },
+  ]
+  return [
+    { at: 1, do: 'fire', alert: 'DatabaseDown' },
+    { at: downAt, do: dice.pick(['stop', 'kill']), member },
+    { at: downAt + dice.pick([3, 100]), do: 'resolve', alert: 'DatabaseDown' },
+    { at: backAt, do: 'start', member },
+    ...(members > 1 ? [] : reboot),
+    ...[firstAt, firstAt + 6 * minute].flatMap((at): readonly Step[] => [
+      { at, do: 'fire', alert: 'DiskFull' },
+      { at: at + dice.pick([90, 3 * minute]), do: 'resolve', alert: 'DiskFull' },
+    ]),
+  ]
 }
 
 /** A fault begins before the downtime or around it, may be answered, and may end and come back. */

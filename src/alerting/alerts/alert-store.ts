@@ -2,7 +2,7 @@
 
 import { type Alert, isFromRule, isResolvedAt, mergeAlerts, withRepeatedEnd } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
-import { asSeenBy } from '../../model/extension.ts'
+import { asSeenBy, mayBeStaleResend } from '../../model/extension.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { alertNameLabel } from '../../model/labels/label-set.ts'
 import { type Duration, type Instant, minute, second, type Timestamp } from '../../model/time/instant.ts'
@@ -102,6 +102,7 @@ export class AlertStore implements AsyncDisposable {
     for (const update of alerts) {
       const { fingerprint } = update.labels
       const known = this.find(fingerprint)
+      if (known && from === 'client' && this.#hasWaitedInSocket(update, known, now)) continue
       const repeated = known && from === 'client' ? withRepeatedEnd(known, update, now) : undefined
       const previous = repeated || !this.#isRemoved(fingerprint) ? asSeenBy(update, known, now) : undefined
       if (from === 'client' && update.endsAt.at <= now && arrivedEnded(previous))
@@ -259,6 +260,12 @@ export class AlertStore implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#gcTimer.cancel()
     await this.#alerts[Symbol.asyncDispose]()
+  }
+
+  /** Restored alerts and copies were extended for a start, before which no request can have waited. */
+  #hasWaitedInSocket(update: Alert, known: Alert, now: Instant): boolean {
+    const { fingerprint } = known.labels
+    return mayBeStaleResend(update, known, now) && !this.isRestored(fingerprint) && !this.isCopy(fingerprint)
   }
 
   /** Reports an alert that had already ended when it arrived, and that was never received as firing. */

@@ -23,7 +23,7 @@ import { prepareWithGroup, recheckNotification, withoutSuppressed } from './rech
 import { DeliveryLoops, type DeliveryOptions } from './retries/delivery-loops.ts'
 import type { Redelivery } from './retries/redelivery.ts'
 import { RotaDelivery } from './rotas/rota-delivery.ts'
-import { markWithheld } from './withheld-resolutions.ts'
+import { markUnsent, markWithheld } from './withheld-resolutions.ts'
 
 export type DeliveryChainOptions = DeliverySources &
   Omit<DeliveryOptions, 'hold' | 'prepare' | 'refresh' | 'withoutSuppressed' | 'statusesOf'> & {
@@ -158,6 +158,12 @@ export class DeliveryChain {
     const own = this.loops.targetsOf(flushed, group).flatMap(({ activity }) => activity?.attempt?.notification ?? [])
     const underWay = [...own, ...this.loops.indirectAttemptsOf(flushed.path.group)]
     return underWay.every((attempt) => firingIn(attempt).isSubsetOf(firingIn(flushed)))
+  }
+
+  /** See the function `markUnsent`. */
+  markUnsent(flushed: Notification, passed: Notification): void {
+    const { notificationLog, retention } = this.#options
+    markUnsent(flushed, passed, { notificationLog, loops: this.loops }, retention)
   }
 
   /** See `SendNotice`. */

@@ -1,15 +1,17 @@
 // `DiskFull` is sent at 10:00, and resolves under a silence at 10:10, so its resolution is *withheld*: the notification
 // log still lists it as firing. If it fires again at 11:00, Alertmanager sends nothing until `repeat_interval` has
 // passed. Tocsin marks the alert in the log entry, and sends it at 11:00. It stays listed, because its incident is
-// still open.
+// still open. An integration without `send_resolved` gets the same mark in the two cases of `markUnsent`.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { idOf } from '../../model/delivery-path.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import { addressedTo, type DeliveryData, type Notification } from '../../model/notification.ts'
+import { addressedTo, type DeliveryData, firingIn, type Notification } from '../../model/notification.ts'
+import type { Duration } from '../../model/time/instant.ts'
 import { LastNotification } from '../notification-log/last-notification.ts'
 import { entryKey } from '../notification-log/log-entry.ts'
 import type { NotificationLog } from '../notification-log/notification-log.ts'
+import { dueAlerts } from './deduplication/notification-reason.ts'
 import type { DeliveryLoops, Target } from './retries/delivery-loops.ts'
 
 interface Sources {
@@ -24,19 +26,46 @@ interface Sources {
  * @param withheld its resolved alerts that are suppressed
  */
 export function markWithheld(flushed: Notification, withheld: readonly Alert[], sources: Sources): void {
-  const { path, alerts, now } = flushed
+  const { alerts, now } = flushed
   const firing = alerts.flatMap((alert) => (isResolvedAt(alert, now) ? [] : alert.labels))
   const ended = withheld.map(({ labels }) => labels)
   // Without `send_resolved`, an entry also lists alerts that have resolved unsuppressed. If db-1 flaps while db-2 stays
   // down, db-1 must not be sent each time. So those alerts are marked only once the whole group has resolved.
   const dataOf = (last: LastNotification) =>
     firing.length > 0 ? last.dataIfResolved(ended, firing) : last.dataIfOnlyFiring([])
-  const indirect = [...sources.notificationLog.indirectDestinationsOf(path.group)].filter(
+  for (const target of targetsOnAllPaths(flushed, sources)) mark(target, target.last && dataOf(target.last), sources)
+}
+
+/**
+ * Call this at each flush. Without `send_resolved`, db-2 is not sent again if it resolves and returns while db-1 fires.
+ * This function marks db-2, so that it is sent, in two cases: db-1 is unconfirmed and may have ended too, or the last
+ * message is older than the retention, after which Alertmanager would have forgotten it.
+ * @param flushed the notification before its suppressed alerts were removed
+ * @param passed the same afterwards, with its delivery hints
+ */
+export function markUnsent(flushed: Notification, passed: Notification, sources: Sources, retention: Duration): void {
+  const { alerts, now, repeatInterval } = flushed
+  const onlyWaits = passed.isUnconfirmed === true && firingIn(passed).size > 0 && dueAlerts(passed).length === 0
+  if (flushed.path.step !== undefined || (!onlyWaits && repeatInterval <= retention)) return
+  for (const target of targetsOnAllPaths(flushed, sources)) {
+    const { last, sendResolved } = target
+    if (last === undefined || sendResolved) continue
+    const isExpired = last.at <= now - retention
+    if (!onlyWaits && !isExpired) continue
+    // A client that sends an end but no start gives its alert a start in the future.
+    const hasReturned = ({ startsAt }: Alert): boolean => isExpired && last.at < startsAt.at && startsAt.at <= now
+    const firing = alerts.flatMap((alert) => (isResolvedAt(alert, now) || hasReturned(alert) ? [] : alert.labels))
+    mark(target, last.dataIfOnlyFiring(firing), sources)
+  }
+}
+
+function* targetsOnAllPaths(flushed: Notification, { notificationLog, loops }: Sources): Generator<Target> {
+  const { path } = flushed
+  const indirect = [...notificationLog.indirectDestinationsOf(path.group)].filter(
     (each) => path.step === undefined || each.path.step?.id === path.step.id,
   )
   for (const destination of new Map([flushed, ...indirect].map((each) => [idOf(each), each])).values())
-    for (const target of sources.loops.targetsOf(addressedTo(flushed, destination), undefined))
-      mark(target, target.last && dataOf(target.last), sources)
+    yield* loops.targetsOf(addressedTo(flushed, destination), undefined)
 }
 
 /**

@@ -23,6 +23,7 @@ export function removeSuppressed(flushed: Notification, flush: Flush, next: Next
   const { notification, isPostponed } = addResolvedAndHints(flushed, generation.pipeline.run(flushed), flush)
   const withheld = withheldResolutions(flushed, notification)
   const isRecorded = withheld.length === 0 || deliveries.withhold(flushed, withheld, group)
+  deliveries.markUnsent(flushed, notification)
   if (notification.alerts.length === 0) {
     deliveries.rotaDelivery.drop(group)
     return Promise.resolve(isRecorded && !isPostponed)

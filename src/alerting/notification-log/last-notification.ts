@@ -139,7 +139,7 @@ export class LastNotification {
     return alerts.every(({ labels }) => this.#listed[status].has(this.#identify(labels)))
   }
 
-  /** Whether an alert is listed as firing, but has resolved under a suppression since: see withheld-resolutions.ts. */
+  /** Whether an alert is listed as firing, but is marked as having resolved since: see withheld-resolutions.ts. */
   resolvedWhileSuppressed(labels: LabelSet): boolean {
     const stillFiring = this.#subset('tocsinStillFiring')
     if (stillFiring === undefined || this.statusOf(labels) !== 'firing') return false

@@ -19,6 +19,9 @@ import { type GracePeriodOptions, StartupGracePeriod } from './startup-grace-per
 /** How much further restarts may extend a script's alert in total. A script may post once, and rely on the timeout. */
 const maxScriptDelay: Duration = 3 * minute
 
+/** A shorter freeze is no reboot, so Prometheus has kept its alerts, and they are only extended by its length. */
+const minLongFreeze: Duration = minute
+
 /** A restart counts as a downtime if a flush is late by more than this share of the time between two resends. */
 const toleratedLateness = 0.1
 
@@ -46,18 +49,20 @@ export class UnconfirmedAlerts {
   receivingSince: Instant = 0
   readonly #options: UnconfirmedAlertsOptions
   readonly #rejections = new RejectedPosts()
-  /** When alerts began or were confirmed while others were extended. The limit is the size of a large storm. */
+  /** When unconfirmed alerts were resent, or new ones began while posts were rejected. The limit fits a storm. */
   readonly #confirmedAt = new LruMap<Instant>(100_000)
   /** Whether a group had no confirmed firing alert at its last flush. */
   readonly #isDormant = new WeakMap<Group, boolean>()
   /** Undefined before the start, and with a start delay. */
   #gracePeriod: StartupGracePeriod | undefined
   #extendedUntil: Instant = 0
+  /** Until when an extended alert most likely still fires, because its resends are being rejected. */
+  #rejectedUntil: Instant = 0
 
   constructor(options: UnconfirmedAlertsOptions) {
     const { clock, bus, alerts } = options
     this.#options = options
-    clock.onSuspension((length) => this.#resumed(alerts.all(), length))
+    clock.onSuspension((length) => this.#resumed(alerts.all(), length, { isShortFreeze: length < minLongFreeze }))
     // This listener must run before the alert store's.
     clock.onStep((by) => this.#stepped(by))
     alerts.subscribe((batch, now) => {
@@ -102,6 +107,7 @@ export class UnconfirmedAlerts {
       const extended = all.slice(first, first + sliceSize).flatMap((alert) => {
         const [end, until] = [alert.endsAt.at, this.#rejections.extendUntil(alert)]
         const isDue = now < end && end < until && until - end >= minGain * (until - now)
+        if (isDue || (alert.extension && now < end)) this.#rejectedUntil = Math.max(this.#rejectedUntil, until)
         return isDue && alerts.get(alert.labels.fingerprint) === alert ? withEnd(alert, until) : []
       })
       this.#replace(extended)
@@ -129,6 +135,7 @@ export class UnconfirmedAlerts {
   /**
    * Returns until when a source that has long been unconfirmed inhibits an alert. After a reboot, `HostDown` is still
    * unconfirmed when `HighLatency` is resent at 03:08. It inhibits that until 03:10, so that its own resend can arrive.
+   * It does not inhibit an alert that is new at 03:08, because the reboot may have fixed the host.
    */
   inhibitedUntil({ fingerprint }: Alert['labels']): Instant {
     const target = this.#options.alerts.get(fingerprint)
@@ -165,9 +172,13 @@ export class UnconfirmedAlerts {
     if (now > this.#extendedUntil || isResolvedAt(alert, now) || isUnconfirmed(alert, now)) return
     const wasFiring = previous !== undefined && !isResolvedAt(previous, now)
     if (wasFiring && !isUnconfirmed(previous, now)) return
-    this.#confirmedAt.set(alert.labels.fingerprint, now)
+    const { fingerprint } = alert.labels
+    const groups = this.#options.current()?.dispatcher.groupsOf(alert.labels) ?? []
+    // After a long downtime, `previous` has lost its extension (see `asSeenBy`). The groups still have that version.
+    const stored = groups[0]?.get(fingerprint) ?? previous
+    if ((stored && !isResolvedAt(stored, now)) || now <= this.#rejectedUntil) this.#confirmedAt.set(fingerprint, now)
     const resendDueAt = wasFiring && previous.extension?.resendDueAt
-    for (const group of this.#options.current()?.dispatcher.groupsOf(alert.labels) ?? []) {
+    for (const group of groups) {
       if (resendDueAt) group.bringFlushForward(Math.max(now, resendDueAt))
       else if (this.#isDormant.get(group)) group.bringFlushForward(now + group.route.groupWait)
     }
@@ -177,6 +188,7 @@ export class UnconfirmedAlerts {
     const { alerts, clock } = this.#options
     this.#rejections.clockStepped(by)
     this.receivingSince += by
+    this.#rejectedUntil += by
     this.#confirmedAt.clear()
     // The alert store moves the ends of scripts' alerts.
     if (by > 0) this.#resumed(Iterator.from(alerts.all()).filter(isFromRule), by)
@@ -184,13 +196,14 @@ export class UnconfirmedAlerts {
   }
 
   /** Call this when posts can arrive again after a downtime. A script's alert is extended by that downtime at most. */
-  #resumed(alerts: Iterable<Alert>, downtime: Duration): void {
+  #resumed(alerts: Iterable<Alert>, downtime: Duration, { isShortFreeze = false } = {}): void {
     const now = this.#options.clock.now()
-    this.receivingSince = now
+    if (!isShortFreeze) this.receivingSince = now
     if (downtime > maxResendWait) this.#gracePeriod?.frozen(downtime)
     this.#extend(alerts, (alert) => {
       if (alert.endsAt.at <= now - downtime) return 0
-      if (isFromRule(alert)) return now + maxUnconfirmedTime
+      if (isFromRule(alert))
+        return Math.min(now + maxUnconfirmedTime, isShortFreeze ? alert.endsAt.at + downtime : never)
       const dueAt = (alert.endsAt.at > now && alert.extension?.resendDueAt) || never
       return Math.min(now + resendPause(alert), alert.endsAt.at + downtime, dueAt + maxScriptDelay)
     })

@@ -29,7 +29,7 @@ export const allowances = {
   "a former member's incident": { row: 'exception 21', says: 'former member' },
   'no response': { row: 'exception 22', says: 'gets no response' },
   'killed during the request': { row: 'exception 23', says: 'does not become a dead letter' },
-  'stored alert that has ended': { row: 'exception 25', says: 'acts on its stored alerts' },
+  'stored alert that has ended': { row: 'exception 41', says: 'list an unconfirmed alert as firing' },
   'sent again after a reload': { row: 'exception 26', says: 'A reload that changes', isAlertmanagers: true },
   'sent again around a digest': { row: 'exception 27', says: 'both in a digest and in a message' },
   'sent again as a dead letter': { row: 'exception 28', says: 'whatever the integration has got' },

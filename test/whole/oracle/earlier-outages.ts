@@ -1,5 +1,6 @@
 // When may a message about an earlier outage stand for the present one? Only if each gap between them has an allowance.
 
+import { missingHeartbeat } from '../scenario.ts'
 import type { Message } from '../trace.ts'
 import type { AllowanceName } from './allowances.ts'
 import { areGrouped, chainOf, endpointsOf, integrationOf, receiverOf, wayOf } from './answers.ts'
@@ -85,7 +86,13 @@ function whyUnsent(evidence: Evidence, debt: Debt, gap: Span, message: Message):
 
   const since = evidence.viewsDuring(member, message.at, gap.to)
   const sendsResolved = since.every(({ setup }) => integrationOf(setup, message.endpoint)?.sendResolved !== false)
-  const isAlone = ({ setup, mayFire }: View) => !mayFire.values().some((other) => areGrouped(setup, alert, other))
+  // An unconfirmed alert does not keep its group firing, unless its resends may have been rejected.
+  const isAlone = ({ setup, firing, mayFire, isRejecting }: View) =>
+    !mayFire
+      .values()
+      .some(
+        (other) => areGrouped(setup, alert, other) && (firing.has(other) || isRejecting || other === missingHeartbeat),
+      )
   const isSeen = (view: View) => sendsResolved || isAlone(view)
   if (!isFlushed(isSeen)) return 'back while others fire'
 

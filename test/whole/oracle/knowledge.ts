@@ -27,6 +27,8 @@ export interface View {
    * in which an alert is unconfirmed.
    */
   readonly mayFire: ReadonlySet<string>
+  /** Whether a member has rejected a post so recently that alerts may still be extended for it. */
+  readonly isRejecting: boolean
   /** Why DiskFull may wait although DatabaseDown, which inhibits it, does not certainly fire. */
   readonly waitForCause: AllowanceName | undefined
   readonly silenced: ReadonlySet<string>
@@ -44,8 +46,11 @@ export interface View {
   readonly onCall: ReadonlyMap<string, string>
 }
 
-/** `sinceDips` is `since` if short gaps do not count. `order` also orders the facts of one millisecond. */
-type KnownFact = Fact & Readonly<Record<'at' | 'order' | 'since' | 'sinceDips', number>>
+/**
+ * `sinceDips` is `since` if short gaps do not count. `order` also orders the facts of one millisecond. `confirmedAt` is
+ * when the alert was last posted while it was unconfirmed, or began while posts were rejected.
+ */
+type KnownFact = Fact & Readonly<Record<'at' | 'order' | 'since' | 'sinceDips' | 'confirmedAt', number>>
 
 interface MemberState {
   facts: Map<string, KnownFact>
@@ -90,6 +95,7 @@ export function viewsOf(trace: Trace): readonly (readonly View[])[] {
     startDelay: (trace.scenario.startDelay ?? 0) * 1000,
     unconfirmedTime: unconfirmedTimeOf(trace),
     membersChangedAt: 0,
+    rejectingUntil: 0,
     rules: [],
     isolated: undefined,
     facts: 0,
@@ -112,7 +118,7 @@ export function viewsOf(trace: Trace): readonly (readonly View[])[] {
       if (isSentAt(from) || endsDipOfSource(pending[0], members)) addViews(from, from)
       apply(pending.shift() as TraceEvent, members, around)
       const connected = members.filter(({ isUp }, member) => isUp && member !== around.isolated)
-      share(connected, from)
+      share(connected, from, !!trace.scenario.prometheus)
       if (!trace.scenario.isUntimed) for (const state of members) extendCopies(state, around.membersChangedAt, from)
     }
     addViews(from, times[index + 1] ?? trace.end + 1)
@@ -191,6 +197,7 @@ interface Around {
   unconfirmedTime: number
   /** When a member last started or stopped, or a partition began or ended. */
   membersChangedAt: number
+  rejectingUntil: number
   rules: readonly AnswerRule[]
   isolated: number | undefined
   /** How many facts the members have accepted. */
@@ -203,7 +210,7 @@ interface Around {
 function apply(event: TraceEvent, members: readonly MemberState[], around: Around): void {
   const state = 'member' in event ? members[event.member ?? -1] : undefined
   if (event.type === 'accepted')
-    for (const member of event.members) learn(members[member] as MemberState, { ...event, order: around.facts })
+    for (const member of event.members) learn(members[member] as MemberState, { ...event, order: around.facts }, around)
   if (event.type === 'accepted') around.facts++
   if (state && event.type === 'started') {
     Object.assign(state, {
@@ -218,6 +225,7 @@ function apply(event: TraceEvent, members: readonly MemberState[], around: Aroun
     if (event.hasEmptyDisk) around.emptySince = event.at
   }
   if (state && event.type === 'refused') extend(state, event.at, event.at + 2 * maxResendWait)
+  if (event.type === 'refused') around.rejectingUntil = event.at + 2 * maxResendWait
   if (changesMembers(event)) around.membersChangedAt = event.at
   if (state && event.type === 'stopped') Object.assign(state, { isUp: false, stoppedAt: event.at })
   if (event.type === 'isolated') around.isolated = event.member
@@ -271,6 +279,7 @@ function causesUncertainty({ type }: TraceEvent): boolean {
 function learn(
   { facts, setup, activeFrom, extended }: MemberState,
   fact: Fact & Pick<KnownFact, 'at' | 'order'>,
+  { rejectingUntil }: Around,
 ): void {
   const key = `${fact.kind}/${fact.id}`
   const known = facts.get(key)
@@ -282,18 +291,22 @@ function learn(
     known !== undefined && (isMovedEnd || (extended.get(known) ?? known.until) + longestDip >= fact.at)
       ? known.sinceDips
       : fact.at
-  facts.set(key, { ...fact, since, sinceDips })
+  const waitsForCause = since === fact.at && fact.at <= Math.max((known && extended.get(known)) ?? 0, rejectingUntil)
+  facts.set(key, { ...fact, since, sinceDips, confirmedAt: waitsForCause ? fact.at : (known?.confirmedAt ?? 0) })
 }
 
 /** Of two facts about the same thing, the later one wins. */
-function share(connected: readonly MemberState[], now: number): void {
+function share(connected: readonly MemberState[], now: number, remembersEnds: boolean): void {
   for (const { facts: from, extended: extendedThere } of connected)
     for (const { facts: to, extended, copies } of connected)
       for (const [key, fact] of from) {
         const known = to.get(key)
         if (fact.order <= (known?.order ?? -1)) continue
-        // The others do not send an alert that has timed out or has long ended, so this member still awaits its resend.
-        const isSent = fact.until > now || (fact.until <= fact.at && fact.until > now - maxUnconfirmedTime + 60_000)
+        // The others do not send an alert that has timed out, or that a script has long ended, so this member still
+        // awaits its resend.
+        const isSent =
+          fact.until > now ||
+          (fact.until <= fact.at && (remembersEnds || fact.until > now - maxUnconfirmedTime + 60_000))
         const until = known && extended.get(known)
         if (until !== undefined && fact.until < until && !isSent) extended.set(fact, until)
         // An unconfirmed alert is passed to a member that lacks it.
@@ -319,9 +332,9 @@ function viewOf(
   const mayFire = firing.union(alertsOf(unconfirmed))
   const [cause, target] = [unconfirmed.find(({ alert }) => alert === 'DatabaseDown'), facts.get('alert/DiskFull')]
   // A confirmed target waits for an unconfirmed cause for `maxResendWait` at most.
-  const waitsFrom =
-    target && unconfirmed.includes(target) ? from : Math.max(cause?.until ?? 0, startedAt, target?.since ?? 0)
   const isOld = (target?.startsAt ?? startedAt) < startedAt
+  const arrivedAt = (isOld ? target?.since : target?.confirmedAt) ?? 0
+  const waitsFrom = target && unconfirmed.includes(target) ? from : Math.max(cause?.until ?? 0, startedAt, arrivedAt)
   const waitForCause = cause ? 'an unconfirmed cause' : isOld ? 'its cause may yet arrive' : undefined
   const { rules, isolated, uncertainUntil, emptySince } = around
   if (setup.heartbeat !== undefined) {
@@ -338,6 +351,7 @@ function viewOf(
     ...{ from, to, isUp, setup, rules, firing, mayFire },
     waitForCause: setup.inhibits && from < waitsFrom + maxResendWait ? waitForCause : undefined,
     isActive: isUp && from >= activeFrom,
+    isRejecting: from < around.rejectingUntil,
     isPartitioned: isolated !== undefined,
     isQuiet: quietTimes.some(([first, last]) => first <= minuteOfDay && minuteOfDay < last),
     silenced: alertsOf([...ofKind('silence'), ...(isScheduled ? ofKind('schedule') : [])]),

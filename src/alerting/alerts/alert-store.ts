@@ -1,8 +1,8 @@
 // Stores the received alerts in memory and on disk. Merges each update with the stored alert by Alertmanager's rules.
 
-import { type Alert, isFromRule, isResolvedAt, mergeAlerts, withRepeatedEnd } from '../../model/alert.ts'
+import { type Alert, isFromRule, isResolvedAt } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
-import { asSeenBy, mayBeStaleResend } from '../../model/extension.ts'
+import { mayBeStaleResend } from '../../model/extension.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { alertNameLabel } from '../../model/labels/label-set.ts'
 import { type Duration, type Instant, minute, second, type Timestamp } from '../../model/time/instant.ts'
@@ -12,15 +12,10 @@ import type { Storage } from '../../platform/storage/storage.ts'
 import { WriteBehindTable } from '../../platform/storage/write-behind-table.ts'
 import { alertSegments } from './alert-segments.ts'
 import { AlertnameLimit } from './alertname-limit.ts'
+import { arrivalAfterEnd, planUpdate, type UpdateContext, type UpdatePlan } from './plan-update.ts'
 
 /** The longest time until a resend or a deletion is written to disk. */
 const writeDelay: Duration = second
-
-/**
- * If the clocks of a client and of Tocsin differ by less than this, the difference is not reported. A client may resend
- * a resolved alert with the current time as its end, and the request takes a moment to arrive.
- */
-const minClockDifference: Duration = 10 * second
 
 /** How long a removed alert is remembered after its end was last posted. Prometheus resends an end for this long. */
 export const endRetention: Duration = 15 * minute
@@ -94,48 +89,24 @@ export class AlertStore implements AsyncDisposable {
    * Follows Alertmanager's provider/mem/mem.go (Put).
    * @param from who has sent the alerts: see `isCopy`
    */
-  async put(alerts: readonly Alert[], from: 'client' | 'other instance' = 'client'): Promise<void> {
-    const now = this.#clock.now()
-    const hasListeners = this.#bus.hasListeners('alert changed')
-    const stored: Alert[] = []
+  async put(alerts: readonly Alert[], from: UpdateContext['from'] = 'client'): Promise<void> {
+    const context = { from, now: this.#clock.now() }
+    const accepted: Alert[] = []
     let mustWait = false
     for (const update of alerts) {
-      const { fingerprint } = update.labels
-      const known = this.find(fingerprint)
-      if (known && from === 'client' && this.#hasWaitedInSocket(update, known, now)) continue
-      const repeated = known && from === 'client' ? withRepeatedEnd(known, update, now) : undefined
-      const previous = repeated || !this.#isRemoved(fingerprint) ? asSeenBy(update, known, now) : undefined
-      if (from === 'client' && update.endsAt.at <= now && arrivedEnded(previous))
-        this.#reportEnded(previous, update, now)
-      const alert = previous === undefined ? update : mergeAlerts(previous, update, now)
-      const alertname = alert.labels.get(alertNameLabel)
-      if (this.#limit !== undefined && !this.#limit.admit({ alertname, fingerprint, endsAt: alert.endsAt.at, now })) {
-        this.#bus.emit({ type: 'alert limited', alertname })
-        continue
-      }
-      // Prometheus resends a resolved alert for 15 minutes. Groups get these too: a silence may have withheld the
-      // first.
-      const kept = repeated ?? alert
-      stored.push(kept)
-      if (repeated) this.#repeatedAt.set(fingerprint, now)
-      if (previous !== undefined && isPlainResend(previous, kept, now) && this.#alerts.isWritten(fingerprint)) {
-        if (kept !== previous) this.#alerts.touch(kept)
-      } else {
-        this.#alerts.set(kept)
-        mustWait = true
-      }
-      if (from === 'other instance') this.#copies.add(fingerprint)
-      else if (this.#copies.size > 0) this.#copies.delete(fingerprint)
-      if (this.#pendingResolves.size > 0) this.#pendingResolves.delete(fingerprint)
-      const isConfirmedAfterRestart = this.#restored.size > 0 && this.#restored.delete(fingerprint)
-      if (hasListeners) this.#bus.emit({ type: 'alert changed', alert, previous, now, isConfirmedAfterRestart })
+      const plan = this.#admit(update, context)
+      if (plan === undefined) continue
+      // Groups also get the ends that Prometheus repeats, because a silence may have withheld the first.
+      accepted.push(plan.after)
+      if (this.#write(plan)) mustWait = true
+      this.#noteReceipt(plan, context)
     }
-    if (stored.length === 0) return
+    if (accepted.length === 0) return
     this.#version++
     // The flush is requested before the listeners run. So the writes of the listeners are committed together with the
     // alerts or later, but never earlier.
     const written = mustWait ? this.#alerts.flush() : undefined
-    for (const listener of this.#listeners) listener(stored, now)
+    for (const listener of this.#listeners) listener(accepted, context.now)
     await written
   }
 
@@ -262,21 +233,45 @@ export class AlertStore implements AsyncDisposable {
     await this.#alerts[Symbol.asyncDispose]()
   }
 
-  /** Restored alerts and copies were extended for a start, before which no request can have waited. */
-  #hasWaitedInSocket(update: Alert, known: Alert, now: Instant): boolean {
-    const { fingerprint } = known.labels
-    return mayBeStaleResend(update, known, now) && !this.isRestored(fingerprint) && !this.isCopy(fingerprint)
+  /** Returns undefined if the update is dropped. */
+  #admit(update: Alert, context: UpdateContext): UpdatePlan | undefined {
+    const { fingerprint } = update.labels
+    const stored = this.find(fingerprint)
+    if (stored && this.#hasWaitedInSocket(update, stored, context)) return undefined
+    const plan = planUpdate(update, stored, this.#isRemoved(fingerprint), context)
+    const late = arrivalAfterEnd(update, plan.before, context)
+    if (late) this.#bus.emit({ type: 'alert received ended', ...late })
+    if (this.#limit === undefined) return plan
+    const { labels, endsAt } = plan.repeatedEnd ?? plan.after
+    const alertname = labels.get(alertNameLabel)
+    if (this.#limit.admit({ alertname, fingerprint, endsAt: endsAt.at, now: context.now })) return plan
+    this.#bus.emit({ type: 'alert limited', alertname })
+    return undefined
   }
 
-  /** Reports an alert that had already ended when it arrived, and that was never received as firing. */
-  #reportEnded(previous: Alert | undefined, update: Alert, now: Instant): void {
-    const behind = now - update.endsAt.at
-    const isExtended =
-      previous !== undefined &&
-      previous.startsAt.at === update.startsAt.at &&
-      previous.endsAt.at < update.endsAt.at &&
-      behind >= minClockDifference
-    if (previous === undefined || isExtended) this.#bus.emit({ type: 'alert received ended', behind, isExtended })
+  /** Restored alerts and copies were extended for a start, before which no request can have waited. */
+  #hasWaitedInSocket(update: Alert, stored: Alert, { from, now }: UpdateContext): boolean {
+    if (from !== 'client' || !mayBeStaleResend(update, stored, now)) return false
+    return !this.isRestored(stored.labels.fingerprint) && !this.isCopy(stored.labels.fingerprint)
+  }
+
+  /** Returns whether the response has to wait for the disk. */
+  #write({ before, after, isResend }: UpdatePlan): boolean {
+    const mustWait = !isResend || !this.#alerts.isWritten(after.labels.fingerprint)
+    if (mustWait) this.#alerts.set(after)
+    else if (after !== before) this.#alerts.touch(after)
+    return mustWait
+  }
+
+  #noteReceipt({ before, after, repeatedEnd }: UpdatePlan, { from, now }: UpdateContext): void {
+    const { fingerprint } = after.labels
+    if (repeatedEnd) this.#repeatedAt.set(fingerprint, now)
+    if (from === 'other instance') this.#copies.add(fingerprint)
+    else if (this.#copies.size > 0) this.#copies.delete(fingerprint)
+    if (this.#pendingResolves.size > 0) this.#pendingResolves.delete(fingerprint)
+    const isConfirmedAfterRestart = this.#restored.size > 0 && this.#restored.delete(fingerprint)
+    const alert = repeatedEnd ?? after
+    this.#bus.emit({ type: 'alert changed', alert, previous: before, now, isConfirmedAfterRestart })
   }
 
   #deleteUnreferenced(referenced: ReadonlySet<Fingerprint>): void {
@@ -311,21 +306,4 @@ export class AlertStore implements AsyncDisposable {
 
 function movedBy({ at }: Timestamp, by: Duration): Timestamp {
   return timestampOf(at + by)
-}
-
-/** True if an alert is unknown, or had already ended when it was last received. */
-function arrivedEnded(alert: Alert | undefined): boolean {
-  return alert === undefined || alert.endsAt.at <= alert.updatedAt.at
-}
-
-/** True if an alert was resent unchanged. Its end may have moved, but it is still firing, or still resolved. */
-function isPlainResend(previous: Alert, alert: Alert, now: Instant): boolean {
-  return (
-    isResolvedAt(previous, now) === isResolvedAt(alert, now) &&
-    previous.startsAt.at === alert.startsAt.at &&
-    previous.timeout === alert.timeout &&
-    previous.extension === undefined &&
-    previous.generatorURL === alert.generatorURL &&
-    previous.annotations.equals(alert.annotations)
-  )
 }

@@ -2,6 +2,7 @@
 // instance reads the current state, and passes the result to its delivery loops. The turns and the notification log
 // then ensure that only one instance sends the notice.
 
+import type { Alert } from '../../../model/alert.ts'
 import { directPath } from '../../../model/delivery-path.ts'
 import type { EventOf } from '../../../model/events/event.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
@@ -19,6 +20,7 @@ import { type RecheckedDigest, recheckDigest } from '../digests/recheck-digest.t
 import type { Fallbacks } from '../fallbacks/fallbacks.ts'
 import type { DeliveryLoops } from '../retries/delivery-loops.ts'
 import type { RotaDelivery } from '../rotas/rota-delivery.ts'
+import { decideOnNotice } from './notice-decision.ts'
 import { digestEnvelope, digestNotification, noticeEntry, noticeNotification } from './outbox-entry.ts'
 import type { QueuedEntry, QueuedNotice, QueuedNotices } from './queued-notices.ts'
 
@@ -47,6 +49,8 @@ interface Schedule {
   /** The time at which the timer fires. */
   flushAt?: Instant
 }
+
+type Circumstances = Parameters<typeof digestNotification>[2]
 
 export class Outbox {
   readonly #options: OutboxOptions
@@ -144,7 +148,7 @@ export class Outbox {
   }
 
   async #flush(notice: QueuedNotice, schedule: Schedule): Promise<void> {
-    const { clock, bus, currentState, delivery, retention } = this.#options
+    const { clock, currentState } = this.#options
     const alerts = [...notice.entries.values()].flat().map(({ alert }) => alert)
     const preparing = currentState.prepare(alerts)
     if (preparing !== undefined) await preparing
@@ -153,47 +157,65 @@ export class Outbox {
     if (now < this.#options.startAt()) return this.#flushAt(notice, now)
     if (alerts.length > 0 && alerts.every(currentState.awaitsResend))
       return this.#flushAt(notice, now + resendCheckInterval)
-    const { receiver, digestOf, dueAt } = notice.envelope
     this.#flushAt(notice, now + retryInterval)
-    const isKnown = digestOf
-      ? this.#options.loops.sendsResolved(digestOf) !== undefined
-      : this.#receivers?.has(receiver)
-    schedule.unknownSince = isKnown ? undefined : (schedule.unknownSince ?? now)
-    // During a rolling reload, other instances may know the receiver. Give them one retry interval to send the notice
-    // before this instance abandons it.
-    if (schedule.unknownSince !== undefined && now < schedule.unknownSince + retryInterval) return
+    schedule.unknownSince = this.#isConfigured(notice) ? undefined : (schedule.unknownSince ?? now)
+    await this.#decideAndAct(notice, schedule, now)
+  }
+
+  #isConfigured({ envelope: { receiver, digestOf } }: QueuedNotice): boolean {
+    return digestOf ? this.#options.loops.sendsResolved(digestOf) !== undefined : !!this.#receivers?.has(receiver)
+  }
+
+  async #decideAndAct(notice: QueuedNotice, schedule: Schedule, now: Instant): Promise<void> {
+    const { bus, externalURL, queue, retention } = this.#options
+    const { envelope } = notice
+    const { digestOf } = envelope
     const entries = [...notice.entries.values()].flat()
     bus.assert(entries.length > 0, 'the outbox flushes only notices that have entries')
-    const { listed, finished, late, lost, outcomes } = this.#recheck(notice.envelope, entries, now)
-    const corrected = digestOf && correctLog(outcomes, { ...this.#options, integration: digestOf, now })
-    const circumstances = { now, externalURL: this.#options.externalURL(), flush: schedule.flushes + 1 }
-    const [first] = listed
-    if (first === undefined || finished.length > 0) {
-      // If alerts remain, only the waiting attempt is dropped. `delivery.drop` would also restart `fallback_after`.
-      if (first === undefined) delivery.drop(notice)
-      else this.#options.loops.drop(notice)
-      if (digestOf && lost.length > 0)
-        this.#reportLost(digestNotification(notice.envelope, lost, circumstances), digestOf)
-      await corrected
-      if (digestOf !== undefined && late.length > 0) await this.#postpone(late, digestOf)
-      // The removal calls `changed`, which flushes the notice again if entries are left.
-      return void this.#options.queue.remove([...finished, ...late])
-    }
+    const decision = decideOnNotice({
+      now,
+      unknownSince: schedule.unknownSince,
+      expiresAt: envelope.dueAt + retention,
+      recheck: () => this.#recheck(envelope, entries, now),
+    })
+    if (decision.action === 'wait') return
+    const corrected = digestOf && correctLog(decision.outcomes, { ...this.#options, integration: digestOf, now })
+    const circumstances = { now, externalURL: externalURL(), flush: schedule.flushes + 1 }
+    if (decision.action === 'remove entries') return this.#removeEntries(notice, decision, { circumstances, corrected })
     schedule.flushes++
-    const repeated = entries.flatMap(({ alert, source }) => (source?.isNew === false ? alert.labels.fingerprint : []))
-    const notification = digestOf
-      ? { ...digestNotification(notice.envelope, listed, circumstances), repeated }
-      : noticeNotification(notice.envelope, first, circumstances)
-    if (!isKnown || now >= dueAt + retention) {
-      this.#abandon(notification, isKnown ? 'expired' : 'unknown receiver')
-      if (digestOf) await correctLog(entries.map(unsent), { ...this.#options, integration: digestOf, now })
-      return void this.#options.queue.remove(entries)
-    }
+    const notification = notificationOf(notice, decision.listed, circumstances)
+    if (decision.action === 'send') return this.#deliver(notification, notice, entries)
+    this.#abandon(notification, decision.action)
+    if (digestOf) await correctLog(entries.map(unsent), { ...this.#options, integration: digestOf, now })
+    void queue.remove(entries)
+  }
+
+  /** @param flush.corrected resolves when the notification log no longer depends on the entries */
+  async #removeEntries(
+    notice: QueuedNotice,
+    { listed, finished, late, lost }: RecheckedDigest,
+    flush: { readonly circumstances: Circumstances; readonly corrected: Promise<unknown> | undefined },
+  ): Promise<void> {
+    const { delivery, loops, queue } = this.#options
+    const { digestOf } = notice.envelope
+    // If alerts remain, only the waiting attempt is dropped. `delivery.drop` would also restart `fallback_after`.
+    if (listed.length === 0) delivery.drop(notice)
+    else loops.drop(notice)
+    if (digestOf && lost.length > 0)
+      this.#reportLost(digestNotification(notice.envelope, lost, flush.circumstances), digestOf)
+    await flush.corrected
+    if (digestOf && late.length > 0) await this.#postpone(late, digestOf)
+    // The removal calls `changed`, which flushes the notice again if entries are left.
+    void queue.remove([...finished, ...late])
+  }
+
+  async #deliver(notification: Notification, notice: QueuedNotice, entries: readonly QueuedEntry[]): Promise<void> {
+    const { clock, delivery, queue } = this.#options
     if (!(await delivery.notify(notification, notice)) || this.#receivers === undefined) return
     // Flush a digest once more. That flush finds the digest in the notification log, and removes the entries that were
     // sent.
-    if (digestOf !== undefined) this.#flushAt(notice, clock.now())
-    else await this.#options.queue.remove(entries)
+    if (notice.envelope.digestOf !== undefined) this.#flushAt(notice, clock.now())
+    else await queue.remove(entries)
   }
 
   #recheck(
@@ -246,4 +268,17 @@ export class Outbox {
     const { groupKey, receiver } = notification
     this.#options.bus.emit({ type: 'notice dropped', groupKey, receiver, reason, notification })
   }
+}
+
+/** @param listed at least one alert. A notice that is no digest has exactly one. */
+function notificationOf(
+  { envelope, entries }: QueuedNotice,
+  listed: readonly Alert[],
+  circumstances: Circumstances,
+): Notification {
+  if (envelope.digestOf === undefined) return noticeNotification(envelope, listed[0] as Alert, circumstances)
+  const repeated = [...entries.values()]
+    .flat()
+    .flatMap(({ alert, source }) => (source?.isNew === false ? alert.labels.fingerprint : []))
+  return { ...digestNotification(envelope, listed, circumstances), repeated }
 }

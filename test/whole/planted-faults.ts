@@ -183,7 +183,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     file: 'alerting/explain/forecast.ts',
     right: 'hasResolved &&= isPostponed',
     wrong: `if (target.last && at > this.#snapshot.now)
-      void this.#context.deliveries.notificationLog.record({ groupKey: notification.groupKey, firing: [], resolved: [], integration, at: this.#snapshot.now })
+      void this.#context.deliveries.notificationLog.record({ groupKey: notification.groupKey, firing: [], resolved: [], integration: target.integration, at: this.#snapshot.now })
       hasResolved &&= isPostponed`,
     also: {
       file: 'alerting/delivery/delivery-chain.ts',

@@ -21,6 +21,7 @@ import type { Suppression } from '../pipeline/pipeline.ts'
 import { isShift } from '../pipeline/shifts.ts'
 import type { StageObservers } from '../pipeline/stage.ts'
 import { activityOf, endOfMuting } from '../pipeline/time-intervals.ts'
+import { type ExpectedEntry, entryAt, nextPossibleMessage } from './expected-entry.ts'
 
 /** A message that an integration is going to get. */
 export interface Forecast {
@@ -114,63 +115,65 @@ export class Forecaster {
    * @param about only messages with this alert count
    */
   *flushes(target: Recipient, about?: LabelSet): Generator<Forecast> {
-    const { integration, sendResolved } = target
-    const { loops, rateLimits } = this.#context.deliveries
-    const dropped = this.#held(target).filter(({ isListed }) => !isListed)
-    let dropAt = dropped[0]?.dueAt ?? never
-    const isStep = this.#snapshot.path.step !== undefined
-    // A step gets an acknowledged alert only along with others, so their waits count.
-    const isAcknowledged = about && this.#context.acknowledgements.find(about.fingerprint)
-    const waits = this.#forecastWaits(isStep && !isAcknowledged ? about : undefined)
+    let entry = this.#entryOf(target)
+    const waits = this.#forecastWaits(about)
     const dutyStartsAt = this.#flushes.duty?.startsAt ?? 0
+    let scheduled = firstFlushFrom(dutyStartsAt, this.#flushes)
     // An earlier flush has reported the resolved alerts to another member.
-    let [scheduled, last, hasResolved] = [
-      firstFlushFrom(dutyStartsAt, this.#flushes),
-      target.last,
-      dutyStartsAt <= this.#flushes.first,
-    ]
+    let hasResolved = dutyStartsAt <= this.#flushes.first
     for (let count = 0; count < maxFlushes; count++) {
       const { at, reasons } = waits?.nextNewWait(scheduled) ?? { at: scheduled, reasons: [] }
       // The forecast ends with the member's shift. For a step, it also ends when the escalation restarts.
-      if (at >= this.#dutyEndsAt || (isStep && reasons.length > 0)) return
+      if (at >= this.#dutyEndsAt || (this.#isStep && reasons.length > 0)) return
       if (at < dutyStartsAt) continue
-      if (last !== undefined && at >= dropAt) {
-        last = last.without(dropped.map(({ labels, isNew }) => ({ labels, status: isNew ? 'nothing' : undefined })))
-        dropAt = never
-      }
       const { notification: passed, isPostponed, changesAt, earlyFlushAt } = this.#flushAt(at, { hasResolved })
-      const notification = withLatestRenotify((isStep ? undefined : waits?.withNextStep(passed)) ?? passed, reasons)
-      const update = loops.updateFor(notification, { last, sendResolved })
-      if (update?.alerts.some(({ labels }) => labels.equals(about ?? labels))) {
-        const digest = rateLimits.digestFor(update, notification, integration)
-        yield { at: digest?.dueAt ?? at, by: digest ? 'digest' : 'flush', reason: update.reason }
-      }
-      if (update !== undefined) last = new LastNotification({ groupKey: notification.groupKey, at, ...update })
+      const notification = withLatestRenotify(waits && !this.#isStep ? waits.withNextStep(passed) : passed, reasons)
+      entry = yield* this.#deliver(notification, entryAt(entry, at), { target, about })
       hasResolved &&= isPostponed
-      // A repeat is due just after `repeat_interval`. If that has passed without one, as for an acknowledged alert,
-      // only another change can cause a message.
-      const repeatAt = (last?.repeatsFrom ?? never) + notification.repeatInterval + 1
-      const freeAt = about === undefined ? 0 : this.#endOfSuppressions(about, at)
-      const regular = firstFlushFrom(
-        Math.max(at + 1, freeAt || Math.min(repeatAt > at ? repeatAt : never, changesAt, dropAt)),
-        this.#flushes,
-      )
-      scheduled = Math.min(regular, earlyFlushAt)
+      const changes = { changesAt, suppressedUntil: this.#endOfSuppressions(about, at) }
+      const dueAt = nextPossibleMessage(notification, entry, changes)
+      scheduled = Math.min(firstFlushFrom(dueAt, this.#flushes), earlyFlushAt)
     }
+  }
+
+  #entryOf(target: Recipient): ExpectedEntry {
+    const dropped = this.#held(target).filter(({ isListed }) => !isListed)
+    const alerts = dropped.map(({ labels, isNew }) => ({ labels, status: isNew ? ('nothing' as const) : undefined }))
+    return { last: target.last, drop: dropped[0] && { at: dropped[0].dueAt, alerts } }
+  }
+
+  /** Yields the message of one flush, if there is one that counts. Returns the entry after the flush. */
+  *#deliver(
+    notification: Notification,
+    entry: ExpectedEntry,
+    { target, about }: { readonly target: Recipient; readonly about: LabelSet | undefined },
+  ): Generator<Forecast, ExpectedEntry> {
+    const { loops, rateLimits } = this.#context.deliveries
+    const { groupKey, now: at } = notification
+    const update = loops.updateFor(notification, { last: entry.last, sendResolved: target.sendResolved })
+    if (update === undefined) return entry
+    if (update.alerts.some(({ labels }) => labels.equals(about ?? labels))) {
+      const digest = rateLimits.digestFor(update, notification, target.integration)
+      yield { at: digest?.dueAt ?? at, by: digest ? 'digest' : 'flush', reason: update.reason }
+    }
+    return { ...entry, last: new LastNotification({ groupKey, at, ...update }) }
+  }
+
+  get #isStep(): boolean {
+    return this.#snapshot.path.step !== undefined
   }
 
   get #dutyEndsAt(): Instant {
     return this.#flushes.duty?.endsAt ?? never
   }
 
-  /**
-   * Returns undefined on a route without steps.
-   * @param only leaves out the other alerts
-   */
-  #forecastWaits(only: LabelSet | undefined): ForecastWaits | undefined {
+  /** Returns undefined on a route without steps. */
+  #forecastWaits(about: LabelSet | undefined): ForecastWaits | undefined {
     const { acknowledgements, generation } = this.#context
     const { escalation, interval: maxGap } = this.#flushes
     if (escalation === undefined) return undefined
+    // At a step, only the alert's own wait counts. But an acknowledged alert gets there only along with others.
+    const only = this.#isStep && about && !acknowledgements.find(about.fingerprint) ? about : undefined
     const snapshot = this.#snapshot
     const firing = snapshot.alerts.filter(
       (alert) => !isResolvedAt(alert, snapshot.now) && alert.labels.equals(only ?? alert.labels),
@@ -249,7 +252,8 @@ export class Forecaster {
   }
 
   /** Returns 0 if the alert is not suppressed at this time. */
-  #endOfSuppressions(about: LabelSet, at: Instant): Instant {
+  #endOfSuppressions(about: LabelSet | undefined, at: Instant): Instant {
+    if (about === undefined) return 0
     const alerts = this.#snapshot.alerts.filter(({ labels }) => labels.equals(about))
     const suppressions = this.#context.generation.pipeline.suppressionsOf({ ...this.#snapshot, alerts }, at)
     return Math.max(0, ...suppressions.map((each) => this.#endOf(each, at)))

@@ -11,8 +11,17 @@ import type { Instant } from '../../model/time/instant.ts'
 import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
 import { type EscalationRecords, recordId } from './escalation-records.ts'
 import type { EscalationSources } from './escalation-sources.ts'
-import { brokenInvariant, type EvaluationPlan, type ObservedAlert, planEvaluation } from './plan-evaluation.ts'
-import { answerOf, carriedOver, hasBegunAgain, outlastsDip, type Progress, renotifyOfNew } from './progress.ts'
+import {
+  brokenInvariant,
+  type EvaluationContext,
+  type EvaluationPlan,
+  type Finding,
+  findingOf,
+  type ObservedAlert,
+  type PlannedAlert,
+  planEvaluation,
+} from './plan-evaluation.ts'
+import { answerOf, carriedOver, outlastsDip, type Progress, renotifyOfNew } from './progress.ts'
 import type { Step, StepRequest } from './steps.ts'
 import { type GroupWait, noWait, paused, runningSince, type Wait } from './wait.ts'
 
@@ -118,47 +127,35 @@ export class GroupWaits {
    * @param flushed the group's own notification, if it is being flushed
    */
   *observe(now: Instant, flushed: Notification | undefined): Generator<void, Findings, void> {
-    const { acknowledgements, bus } = this.#sources
     const context = { now, maxGap: this.#group.route.groupInterval, hasDuplicateRoute: this.hasDuplicateRoute }
     const unanswered = new Map<Fingerprint, Alert>()
     const inhibited = new Set<Fingerprint>()
-    let [hasNewWait, hasEndedInhibition, changesAt] = [false, false, Number.POSITIVE_INFINITY]
-    this.#wait = this.#wait === undefined ? this.#takeOverWait() : this.wait
-    const all = [...this.#group.alerts]
-    let plan: EvaluationPlan | undefined
-    for (let from = 0; plan === undefined || from < all.length; from += sliceSize) {
-      if (from > 0) yield
-      plan = planEvaluation(
-        this.wait,
-        this.#observeSlice(all.slice(from, from + sliceSize), now, flushed),
-        context,
-        plan,
-      )
-      const broken = brokenInvariant(plan)
-      if (broken !== undefined) bus.assert(false, broken)
-      for (const { alert, known, progress, isSuppressed, isInhibited, isUnanswered } of plan.alerts) {
-        const { fingerprint } = alert.labels
-        // Compare with this instance's own progress. `known` may come from another instance at which the wait has
-        // already begun again.
-        const before = this.#progress.get(fingerprint) ?? known
-        this.#setProgress(fingerprint, progress, known)
-        if (isResolvedAt(alert, now)) continue
-        changesAt = Math.min(changesAt, alert.endsAt.at, acknowledgements.endOf(fingerprint, now) ?? changesAt)
-        if (progress && progress.answer === undefined && isSuppressed && isInhibited?.()) inhibited.add(fingerprint)
-        if (!isUnanswered) continue
-        unanswered.set(fingerprint, alert)
-        const isNewWait = before?.answer !== undefined || hasBegunAgain(before, progress)
-        if (this.#inhibited.has(fingerprint)) hasEndedInhibition ||= isNewWait
-        else hasNewWait ||= isNewWait
-      }
+    const found = new Set<Finding>()
+    let changesAt = Number.POSITIVE_INFINITY
+    const apply = (planned: PlannedAlert): void => {
+      const { alert, known, progress, isUnanswered } = planned
+      const { fingerprint } = alert.labels
+      // Compare with this instance's own progress. `known` may come from another instance at which the wait has
+      // already begun again.
+      const before = this.#progress.get(fingerprint) ?? known
+      this.#setProgress(fingerprint, progress, known)
+      if (isResolvedAt(alert, now)) return
+      const answerEndsAt = this.#sources.acknowledgements.endOf(fingerprint, now)
+      changesAt = Math.min(changesAt, alert.endsAt.at, answerEndsAt ?? changesAt)
+      const finding = findingOf(planned, { before, wasInhibited: this.#inhibited.has(fingerprint) })
+      found.add(finding)
+      if (finding === 'inhibited') inhibited.add(fingerprint)
+      if (isUnanswered) unanswered.set(fingerprint, alert)
     }
+    this.#wait = this.#wait === undefined ? this.#takeOverWait() : this.wait
+    const wait = yield* this.#planInSlices(context, flushed, apply)
     this.#unanswered = unanswered
     this.#inhibited = inhibited
     // Forget the progress of alerts that have left the group, for example because of a reload.
     for (const fingerprint of this.#progress.keys())
       if (!this.#group.has(fingerprint)) this.#progress.delete(fingerprint)
-    this.#setWait(plan.wait)
-    return { hasNewWait, hasEndedInhibition, changesAt }
+    this.#setWait(wait)
+    return { hasNewWait: found.has('new wait'), hasEndedInhibition: found.has('inhibition ended'), changesAt }
   }
 
   /**
@@ -242,6 +239,25 @@ export class GroupWaits {
     const { wait } = this
     if (outranks(records.wait(this.id), wait)) records.setWait(this.id, wait, this.#group.route.groupInterval)
     return wait
+  }
+
+  /** Calls `apply` for each alert of a slice before it yields. Returns the new wait of the group. */
+  *#planInSlices(
+    context: EvaluationContext,
+    flushed: Notification | undefined,
+    apply: (planned: PlannedAlert) => void,
+  ): Generator<void, GroupWait, void> {
+    const all = [...this.#group.alerts]
+    let plan: EvaluationPlan | undefined
+    for (let from = 0; plan === undefined || from < all.length; from += sliceSize) {
+      if (from > 0) yield
+      const observed = this.#observeSlice(all.slice(from, from + sliceSize), context.now, flushed)
+      plan = planEvaluation(this.wait, observed, context, plan)
+      const broken = brokenInvariant(plan)
+      if (broken !== undefined) this.#sources.bus.assert(false, broken)
+      plan.alerts.forEach(apply)
+    }
+    return plan.wait
   }
 
   #observeSlice(alerts: readonly Alert[], now: Instant, flushed: Notification | undefined): readonly ObservedAlert[] {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { deliveredAlert } from '../../../test/support/delivery.ts'
 import { minute } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
-import { brokenInvariant, type ObservedAlert, planEvaluation } from './plan-evaluation.ts'
+import { brokenInvariant, findingOf, type ObservedAlert, planEvaluation } from './plan-evaluation.ts'
 import type { Progress } from './progress.ts'
 import { noWait, type Wait } from './wait.ts'
 
@@ -72,4 +72,19 @@ test.each([
   [{ wait: { ...sound.wait, since: at(2) } }, /at least as long/],
 ])('a broken invariant is named: %#', (fault, expected) => {
   expect(brokenInvariant({ ...sound, ...fault })).toMatch(expected)
+})
+
+const inhibited = { isSuppressed: true, isInhibited: () => true }
+
+test.each([
+  ['goes on waiting', observed(progressOf(1)), false, 'nothing new'],
+  ['is inhibited', observed(progressOf(1), inhibited), false, 'inhibited'],
+  ['is inhibited and acknowledged', observed(progressOf(1), { ...inhibited, ...acknowledged }), false, 'nothing new'],
+  ['was inhibited for a minute', observed(progressOf(1, 19)), true, 'nothing new'],
+  ['was inhibited for long', observed(progressOf(1, 5)), true, 'inhibition ended'],
+  ['was muted for long', observed(progressOf(1, 5)), false, 'new wait'],
+  ['is no longer acknowledged', observed({ ...progressOf(), ...acknowledged }), false, 'new wait'],
+])('the finding for an alert that %s', (_, seen, wasInhibited, finding) => {
+  const { alerts } = planEvaluation(noWait, [seen], context)
+  expect(alerts.map((planned) => findingOf(planned, { before: seen.known, wasInhibited }))).toEqual([finding])
 })

@@ -3,7 +3,7 @@
 
 import { isResolvedAt } from '../../model/alert.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import { advance, type Observation, type Progress } from './progress.ts'
+import { advance, hasBegunAgain, type Observation, type Progress } from './progress.ts'
 import { advanceGroup, type GroupObservation, type GroupWait, runningSince } from './wait.ts'
 
 /** An alert as an evaluation finds it. */
@@ -67,6 +67,19 @@ export function planEvaluation(
   const gapFrom = hasUnanswered ? undefined : waitedUntil || now
   const tally = { hasNewAnswer, oldestSince, hasUnanswered, waitedUntil }
   return { ...tally, alerts, wait: advanceGroup(wait, { now, maxGap, hasNewAnswer, oldestSince, gapFrom }) }
+}
+
+/** With the last two, the wait of the alert has begun again. */
+export type Finding = 'nothing new' | 'inhibited' | 'inhibition ended' | 'new wait'
+
+/** Compares a firing alert with its state at the last evaluation. */
+export function findingOf(
+  { progress, isSuppressed, isInhibited, isUnanswered }: PlannedAlert,
+  { before, wasInhibited }: { readonly before: Progress | undefined; readonly wasInhibited: boolean },
+): Finding {
+  if (progress && progress.answer === undefined && isSuppressed && isInhibited?.()) return 'inhibited'
+  if (!isUnanswered || (before?.answer === undefined && !hasBegunAgain(before, progress))) return 'nothing new'
+  return wasInhibited ? 'inhibition ended' : 'new wait'
 }
 
 /** Returns the invariant that a plan breaks, if there is one. */

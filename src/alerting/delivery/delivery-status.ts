@@ -9,7 +9,7 @@ import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { LastNotification } from '../notification-log/last-notification.ts'
 import type { DeliverySources } from './delivery-sources.ts'
-import { digestEnvelope, partKey } from './outbox/outbox-entry.ts'
+import { digestEnvelope, type OutboxEntry, partKey } from './outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from './outbox/queued-notices.ts'
 
 export type DeliveryStatus = { readonly state: 'none' } | Held | Accepted
@@ -141,54 +141,19 @@ export class DeliveryStatuses {
     // because an escalation can shorten the wait.
     const isLast = ({ envelope }: QueuedNotice): number => Number(envelope.dueAt === hold?.dueAt)
     const newestFirst = waiting.toReversed().sort((one, other) => isLast(other) - isLast(one))
-    const earlier: Accepted = { state: 'named', alertStatus: 'firing', at: hold ? hold.sentAt : last?.at }
+    const sendResolved = this.#options.sendsResolved(integration)
     return (labels) => {
-      const status = listed(labels)
+      const logged = { last, status: listed(labels), now: clock.now() }
       // Instance A holds `DiskFull` at 10:00, and B sends it at 10:01. B's log entry may arrive before its removal of
       // the alert from the digest, so the entry counts.
-      if (hold === undefined && last?.receivedAt !== undefined && status.state !== 'none') return status
+      if (hold === undefined && last?.receivedAt !== undefined && logged.status.state !== 'none') return logged.status
       for (const { envelope, entries, dueAt, isBeingSent, sent } of newestFirst) {
         const entry = entries.get(labels.fingerprint)?.find(({ source }) => source?.groupKey === groupKey)
-        if (entry === undefined) continue
-        const accepted = sent(labels)
-        if (accepted.state !== 'none') return accepted
-        // During a partition, A holds `DiskFull` as new, while B sends it. B's message counts.
-        if (!hold && entry.source?.isNew && isOpen(status) && (last?.at ?? 0) >= entry.alert.startsAt.at) return status
-        // The entry's time is that of the earlier message only if the entry lists the alert: as held, or else as
-        // firing.
-        const hasTime = hold ? status.state !== 'none' : isOpen(status)
-        const alertStatus = isOpen(status) ? 'firing' : 'resolved'
-        // `DiskFull` is sent at 10:00, resolves without `send_resolved`, and is held at 11:00. The message of 10:00 was
-        // about another episode.
-        const hasEnded = last?.has('firing') === false && this.#options.sendsResolved(integration) === false
-        return {
-          state: 'held',
-          alertStatus,
-          at: last?.at ?? clock.now(),
-          dueAt,
-          isRetried: envelope.dueAt <= clock.now() && dueAt > clock.now(),
-          isBeingSent,
-          digestKey: envelope.groupKey,
-          earlier: entry.source?.isNew || hasEnded ? undefined : { ...earlier, ...(!hasTime && { at: undefined }) },
-        }
+        if (entry)
+          return statusWhileQueued(logged, { entry, envelope, dueAt, isBeingSent, sendResolved, sent: sent(labels) })
       }
-      if (hold === undefined || heldIn === undefined || last === undefined || status.state === 'none') return status
-      const accepted = inDigest(labels)
-      if (accepted.state !== 'none') return accepted
-      // Instance A holds `DiskFull`, and its log entry arrives here before the digest's records do.
-      if (last.receivedAt !== undefined && hold.dueAt > clock.now())
-        return {
-          state: 'held',
-          alertStatus: status.alertStatus,
-          at: last.at,
-          dueAt: hold.dueAt,
-          digestKey: heldIn,
-          earlier: undefined,
-        }
-      if (status.alertStatus === 'resolved') return none
-      // `DiskFull` is sent at 10:00, and its repeat is held at 11:00. The digest drops it, so the message of 10:00 is
-      // the last. Its time is known only if the digest has dropped all firing alerts of the group.
-      return hold.isDropped ? earlier : { ...earlier, at: undefined }
+      if (heldIn === undefined || logged.status.state === 'none') return logged.status
+      return statusAfterHold(logged, { digestKey: heldIn, sent: inDigest(labels) })
     }
   }
 
@@ -268,4 +233,65 @@ export class DeliveryStatuses {
       return { state: last.isLeftOut(labels) ? 'left out' : 'named', alertStatus, ...message }
     }
   }
+}
+
+/** What the log entry of an alert's group says about it. */
+interface Logged {
+  readonly last: LastNotification | undefined
+  /** The status as if the entry's notification had been sent and not held. */
+  readonly status: DeliveryStatus
+  readonly now: Instant
+}
+
+interface Queued extends Pick<QueuedNotice, 'envelope'>, Required<Pick<Held, 'dueAt' | 'isBeingSent'>> {
+  readonly entry: Pick<OutboxEntry, 'alert' | 'source'>
+  /** The status by the log entries of the digest. */
+  readonly sent: DeliveryStatus
+  readonly sendResolved: boolean | undefined
+}
+
+/** Returns the status of an alert that has an entry in a waiting digest. */
+function statusWhileQueued(logged: Logged, queued: Queued): DeliveryStatus {
+  const { last, status, now } = logged
+  const { entry, envelope, dueAt, isBeingSent, sent, sendResolved } = queued
+  if (sent.state !== 'none') return sent
+  const isNew = entry.source?.isNew
+  // During a partition, A holds `DiskFull` as new, while B sends it. B's message counts.
+  if (!last?.hold && isNew && isOpen(status) && (last?.at ?? 0) >= entry.alert.startsAt.at) return status
+  // `DiskFull` is sent at 10:00, resolves without `send_resolved`, and is held at 11:00. The message of 10:00 was about
+  // another episode.
+  const hasEnded = last?.has('firing') === false && sendResolved === false
+  return {
+    state: 'held',
+    alertStatus: isOpen(status) ? 'firing' : 'resolved',
+    at: last?.at ?? now,
+    dueAt,
+    isRetried: envelope.dueAt <= now && dueAt > now,
+    isBeingSent,
+    digestKey: envelope.groupKey,
+    earlier: isNew || hasEnded ? undefined : { state: 'named', alertStatus: 'firing', at: timeOfEarlier(logged) },
+  }
+}
+
+/** The entry has the time of the earlier message only if it lists the alert: as held, or else as firing. */
+function timeOfEarlier({ last, status }: Logged): Instant | undefined {
+  if (last?.hold) return status.state === 'none' ? undefined : last.hold.sentAt
+  return isOpen(status) ? last?.at : undefined
+}
+
+/** Returns the status of an alert that its group's entry lists as held, but that is in no waiting digest. */
+function statusAfterHold(
+  { last, status, now }: Logged,
+  { digestKey, sent }: Pick<Held, 'digestKey'> & Pick<Queued, 'sent'>,
+): DeliveryStatus {
+  if (last?.hold === undefined || status.state === 'none') return status
+  if (sent.state !== 'none') return sent
+  const { dueAt, sentAt, isDropped } = last.hold
+  const { alertStatus } = status
+  // Instance A holds `DiskFull`, and its log entry arrives here before the digest's records do.
+  if (last.receivedAt !== undefined && dueAt > now)
+    return { state: 'held', alertStatus, at: last.at, dueAt, digestKey, earlier: undefined }
+  // `DiskFull` is sent at 10:00, and its repeat is held at 11:00. The digest drops it, so the message of 10:00 is the
+  // last. Its time is known only if the digest has dropped all firing alerts of the group.
+  return alertStatus === 'resolved' ? none : { state: 'named', alertStatus, at: isDropped ? sentAt : undefined }
 }

@@ -330,7 +330,11 @@ class Judge {
     return this.#evidence.possibleViews(this.#asked.member, when - this.#lag - 1, when).some((view) => {
       if (suppression?.reason === 'silenced') return view.silenced.has(alert)
       if (suppression?.reason === 'inhibited')
-        return view.setup.inhibits && alert === 'DiskFull' && view.firing.has('DatabaseDown')
+        return (
+          view.setup.inhibits &&
+          alert === 'DiskFull' &&
+          (view.firing.has('DatabaseDown') || view.waitForCause === 'an unconfirmed cause')
+        )
       return routesOf(view.setup, alert).some((route) => route.receiver === receiver && isMuted(view, route))
     })
   }

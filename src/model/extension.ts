@@ -67,10 +67,11 @@ export function asSeenBy(update: Alert, stored: Alert | undefined, now: Instant)
 /**
  * Whether an update that looks like an end may be a resend that has waited in the socket. Tocsin is frozen from 03:00
  * to 03:10, and then reads the resend of 03:01, which was valid until 03:05. If the alert has really ended at 03:05,
- * Prometheus reports that again within two minutes.
+ * Prometheus reports that again within two minutes. A job may report its end only once, so the rule applies only to
+ * alerts whose URL has Prometheus' query.
  */
 export function mayBeStaleResend(update: Alert, { extension }: Alert, now: Instant): boolean {
-  if (extension === undefined || !isFromRule(update)) return false
+  if (extension === undefined || !update.generatorURL.includes('g0.expr=')) return false
   const resumedAt = extension.resendDueAt - maxResendWait
   return now < resumedAt + backlogTime && extension.originalEnd < update.endsAt.at && update.endsAt.at < resumedAt
 }

@@ -15,7 +15,7 @@ import {
   webhook,
 } from '../../support/timeline/timeline-words.ts'
 
-const generatorURL = 'http://prometheus.example/graph'
+const generatorURL = 'http://prometheus.example/graph?g0.expr=up'
 const at = (time: string) => `2026-01-05T${time}:00Z` as '2026-01-05T12:00:00Z'
 const rule = (name: string, since = '12:00') => alert(name, { startsAt: at(since), endsAt: 'now+4m', generatorURL })
 const route = { ...defaultTimings, group_interval: '1m' }
@@ -98,6 +98,13 @@ describe('a freeze', () => {
 
   test('resolves nothing for a resend that has expired in the socket', () =>
     frozen.at('12m', post(rule('A'))).sends(first))
+
+  test('resolves the alert of a job that has posted its end once, during the freeze', () =>
+    fired
+      .at('1m', suspend(600))
+      .at('11m1s', post({ ...rule('A'), endsAt: at('12:06'), generatorURL: 'http://jobs.example' }))
+      .until('15m')
+      .sends(first, '11m30s /a all alerts resolved: -A'))
 
   test('resolves an alert when its end is reported again', () =>
     frozen.at('12m', stale).sends(first, '12m30s /a all alerts resolved: -A'))

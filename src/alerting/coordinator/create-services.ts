@@ -17,6 +17,7 @@ import { Handovers } from '../flush/handovers.ts'
 import { alertsInGroupOf, recheckAlerts } from '../flush/recheck-alerts.ts'
 import { RetiredPaths } from '../flush/retired-paths.ts'
 import type { Generation } from '../generation/generation.ts'
+import { LastNotification } from '../notification-log/last-notification.ts'
 import { RotaStore } from '../rotas/rota-store.ts'
 import { matchRoutes } from '../routing/route.ts'
 import { EndedSilences } from '../silences/ended-silences.ts'
@@ -125,5 +126,7 @@ function createEscalator(
 function createUnconfirmed(options: ServiceOptions, { loaded, onAlertsChanged }: Owner): UnconfirmedAlerts {
   const { alerts, bus, clock, notificationLog, scheduler, startAt, startedAt, storage } = options
   const sources = { alerts, bus, clock, notificationLog, scheduler, startAt, startedAt, storage }
-  return new UnconfirmedAlerts({ ...sources, current: loaded, onChange: onAlertsChanged })
+  const unconfirmed = new UnconfirmedAlerts({ ...sources, current: loaded, onChange: onAlertsChanged })
+  notificationLog.onMerge((entry) => unconfirmed.peerNotified(new LastNotification(entry)))
+  return unconfirmed
 }

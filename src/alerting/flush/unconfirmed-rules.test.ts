@@ -69,13 +69,16 @@ test('a forecast assumes that an alert is resent before it times out', () => {
   expect(withUnconfirmed(afterReboot('A', 'A'), isIn(''), noon - 2 * minute).isUnconfirmed).toBe(false)
 })
 
-test("a resolution also waits if a peer's incident arrives after the first old alert", async () => {
+test.each([
+  ['has an unknown alert, a resolution waits', ['db-1', 'db-2'], false],
+  ['has only known alerts, a resolution is sent', ['db-1'], true],
+])("if a peer's incident arrives after the first old alert and %s", async (_, names, isDelivered) => {
   const bench = await FlushBench.start()
   const old = { startsAt: timestampOf(noon - 2 * hour), generatorURL: 'http://prometheus.test' }
   await bench.post('db-1', old)
   await bench.until('10s')
-  const firing = ['db-1', 'db-2'].map((name) => labelsOf(name).fingerprint)
+  const firing = names.map((name) => labelsOf(name).fingerprint)
   bench.notificationLog.merge([...bench.notificationLog.entries()].map((own) => ({ ...own, at: own.at + 1, firing })))
   await bench.post('-db-1', old)
-  expect(await bench.runPhase(postponeResolutions)).toEqual({ passed: undefined, isDelivered: false })
+  expect(await bench.runPhase(postponeResolutions)).toMatchObject({ isDelivered })
 })

@@ -134,6 +134,11 @@ export class LastNotification {
     return firing.has(identity) ? 'firing' : resolved.has(identity) ? 'resolved' : undefined
   }
 
+  /** Whether the entry lists a firing alert that is not among these. */
+  hasFiringBesides(alerts: readonly Alert[]): boolean {
+    return !this.#listed.firing.isSubsetOf(new Set(alerts.map(({ labels }) => this.#identify(labels))))
+  }
+
   /** Whether the entry lists all of these alerts in this state. */
   listsAll(alerts: readonly Alert[], status: AlertStatus): boolean {
     return alerts.every(({ labels }) => this.#listed[status].has(this.#identify(labels)))

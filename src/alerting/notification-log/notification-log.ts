@@ -68,7 +68,6 @@ export class NotificationLog implements AsyncDisposable {
   readonly #entries: WriteBehindTable<LogEntry>
   /** The destinations of the entries on indirect paths: by the key of the group, and by that of the entry. */
   readonly #indirect = new Map<string, Map<string, Destination>>()
-  readonly #receiversOfOthers = new Set<string>()
   readonly #mergeListeners: MergeListener[] = []
   #listener: (key: string) => void = () => undefined
   #isNeeded: (entry: LogEntry) => boolean = () => false
@@ -125,12 +124,8 @@ export class NotificationLog implements AsyncDisposable {
     return entries.some((entry) => entry?.groupKey === groupKey && entry.receiver === receiver && mayBeOpen(entry))
   }
 
-  /**
-   * Returns the receivers that may have an open incident: on an indirect path, or on any path. `opened by others` are
-   * those at which a peer or an imported Alertmanager has had one since the start, whatever has followed.
-   */
-  openReceivers(on: 'indirect' | 'all paths' | 'opened by others'): ReadonlySet<string> {
-    if (on === 'opened by others') return this.#receiversOfOthers
+  /** Returns the receivers that may have an open incident: on an indirect path, or on any path. */
+  openReceivers(on: 'indirect' | 'all paths'): ReadonlySet<string> {
     const keys = this.#indirect.values().flatMap((destinations) => destinations.keys())
     const entries = on === 'indirect' ? keys.map((key) => this.#entries.get(key)) : Iterator.from(this.entries())
     return new Set(entries.flatMap((entry) => (entry && mayBeOpen(entry) ? [entry.receiver] : [])))
@@ -214,7 +209,6 @@ export class NotificationLog implements AsyncDisposable {
       const known = this.#entries.get(entry.key)
       return entry.expiresAt > now && (known === undefined || entryVersion(known) < entryVersion(entry))
     })
-    this.#noteIncidentsOfOthers(newer)
     for (const entry of newer) {
       // After a restart, a time far in the future would prevent repeated notifications until then.
       const times = entry.at > now + minute && { at: now, version: entryVersion(entry) }
@@ -234,7 +228,6 @@ export class NotificationLog implements AsyncDisposable {
   async importEntries(entries: readonly LogEntry[]): Promise<number> {
     const missing = entries.filter(({ key, at }) => at > (this.#entries.get(key)?.at ?? Number.NEGATIVE_INFINITY))
     for (const entry of missing) this.#set(entry)
-    this.#noteIncidentsOfOthers(missing)
     await this.#entries.flush()
     return missing.length
   }
@@ -270,10 +263,6 @@ export class NotificationLog implements AsyncDisposable {
   /** Writes the changes that are not on disk yet. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#entries[Symbol.asyncDispose]()
-  }
-
-  #noteIncidentsOfOthers(entries: Iterable<LogEntry>): void {
-    for (const entry of entries) if (mayBeOpen(entry)) this.#receiversOfOthers.add(entry.receiver)
   }
 
   #set(entry: LogEntry): void {

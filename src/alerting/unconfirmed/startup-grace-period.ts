@@ -35,11 +35,15 @@ type StartRow = Row & {
 
 const storedStart = v.object({ from: storedInstant, firstRoundUntil: v.optional(storedInstant) })
 
+/** One incident with an unknown alert is enough for the wait, so only a sample is kept. */
+const maxPeerIncidents = 100
+
 export class StartupGracePeriod {
   readonly #options: GracePeriodOptions
   readonly #table: Table<StartRow>
   /** Whether the process has started with open incidents, but without their alerts. */
   readonly #hadIncidents: boolean
+  readonly #peerIncidents: (() => boolean)[] = []
   /** The time in which this instance received nothing. An alert that has begun in it is *old*. */
   #gap: { readonly from: Instant; readonly to: Instant }
   #hasData: boolean
@@ -82,6 +86,15 @@ export class StartupGracePeriod {
     this.#beganAt = undefined
   }
 
+  /**
+   * Call this for each notification of a peer.
+   * @param hasUnknownAlerts is asked again later, because a client may post to this instance just after the peer
+   */
+  peerNotified(hasUnknownAlerts: () => boolean): void {
+    if (this.#gap.from === 0 && this.#peerIncidents.length < maxPeerIncidents && hasUnknownAlerts())
+      this.#peerIncidents.push(hasUnknownAlerts)
+  }
+
   /** Returns until when an alert waits, which may be in the past. Undefined if it does not have to wait. */
   endFor(alert: Alert, now: Instant): Instant | undefined {
     const { alerts, startedAt, config } = this.#options
@@ -109,9 +122,8 @@ export class StartupGracePeriod {
    * peer may arrive later than the first old alert.
    */
   #postponeResolutions(until: Instant): void {
-    const { notificationLog, clock } = this.#options
-    if (until <= Math.max(this.#resolutionsWaitUntil, clock.now())) return
-    if (!this.#hadIncidents && notificationLog.openReceivers('opened by others').size === 0) return
+    if (until <= Math.max(this.#resolutionsWaitUntil, this.#options.clock.now())) return
+    if (!this.#hadIncidents && !this.#peerIncidents.splice(0).some((hasUnknownAlerts) => hasUnknownAlerts())) return
     this.#resolutionsWaitUntil = until
     this.#record(until)
   }

@@ -13,6 +13,7 @@ import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Group } from '../dispatch/group.ts'
 import type { Generation } from '../generation/generation.ts'
+import type { LastNotification } from '../notification-log/last-notification.ts'
 import { RejectedPosts } from './rejected-posts.ts'
 import { type GracePeriodOptions, StartupGracePeriod } from './startup-grace-period.ts'
 
@@ -94,6 +95,12 @@ export class UnconfirmedAlerts {
     if (startAt > startedAt) return void this.#extend(open, () => startAt)
     this.#resumed(open, never)
     this.#gracePeriod = new StartupGracePeriod({ ...this.#options, config: () => current()?.config })
+  }
+
+  /** Call this for each entry of the notification log that arrives from a peer. */
+  peerNotified(last: LastNotification): void {
+    const groups = (): readonly Group[] => this.#options.current()?.dispatcher.groupsWithKey(last.path.group) ?? []
+    this.#gracePeriod?.peerNotified(() => last.hasFiringBesides(groups().flatMap(({ alerts }) => [...alerts])))
   }
 
   /** Call this when a post of alerts was rejected. */

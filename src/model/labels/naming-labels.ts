@@ -49,7 +49,7 @@ export function namingLabels(
 ): NamingLabels {
   const { labels, annotations } = first
   // Many rules end their texts with a dump of all labels.
-  const text = sentenceNames
+  const written = sentenceNames
     .map((name) =>
       annotations
         .get(name)
@@ -57,6 +57,8 @@ export function namingLabels(
         .replace(/\bmap\[.*/, ''),
     )
     .join('\n')
+  // Many also end each summary with the instance, whatever it is about. A host name is worth showing even so.
+  const text = written.replace(/\(instance (?:[\d.]+|\[[\da-f:]+\])(?::\d+)?\)/g, '')
   const ranks = new Map(labels.names.map((name, index) => [name, rankOf(name, labels, index < maxSought ? text : '')]))
   const rank = (name: string): number => ranks.get(name) ?? rankOf(name, labels, '')
   const order: NamingLabels['order'] = (names) => byImportance(names).toSorted((one, other) => rank(one) - rank(other))
@@ -68,6 +70,12 @@ export function namingLabels(
   // A text may have a service's name by chance, as in "ssh is down", and people then need the machine.
   const machine = evident.find((name) => machineNames.includes(name) && !/^[\d.:]+$/.test(labels.get(name)))
   if (host.join() === 'service' && machine !== undefined) host = [machine]
+  // Outside Kubernetes, the address may be all that says where a queue is.
+  const lacksMachine = labels.get('namespace') === '' && !host.some((name) => machineNames.includes(name))
+  if (text !== written && lacksMachine && evident.includes('instance')) host.push('instance')
+  // cAdvisor has the container in `name`, and the systemd collector the unit.
+  if (host.join() === 'instance' && machine === undefined && candidates.includes('name')) host.push('name')
+  host.push(...evident.filter((name) => (name === 'name' || name === 'id') && !host.includes(name)))
   const sets = [labels, ...others.map((alert) => alert.labels)]
   // A name has the places in any case, so they come first, and spare other labels.
   const { distinguishing } = compareLabels(others.length === 0 ? [] : sets, (names) => [
@@ -97,11 +105,13 @@ export function namingLabels(
 }
 
 function rankOf(name: string, labels: NamedValues, text: string): number {
-  if (isMinor(name)) return Rank.minor
+  const value = labels.get(name)
+  const isNamed = (): boolean => value !== '' && text.split(value).some(endsBetweenWords)
+  // `id` is often a hash, but may be the guest `qemu/104`. A single character is in many texts by chance.
+  if (isMinor(name)) return name === 'id' && value.length > 1 && isNamed() ? Rank.named : Rank.minor
   if (isExporterLabel(name, labels)) return Rank.exporters
   if (partNames.includes(name)) return Rank.part
-  const value = labels.get(name)
-  if (value !== '' && text.split(value).some(endsBetweenWords)) return Rank.named
+  if (isNamed()) return Rank.named
   return isIdentifying(name) ? Rank.known : Rank.unknown
 }
 

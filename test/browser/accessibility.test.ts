@@ -85,7 +85,7 @@ const states: readonly State[] = [
       viewsMenu,
       '[role=menuitemcheckbox] >> nth=1',
       opener,
-      '[data-index] summary',
+      '[data-index] [data-toolbar] [aria-expanded]',
       '[data-index] input',
     ],
     shows: '[data-selection-bar]',
@@ -214,7 +214,7 @@ test('a screen reader finds navigation, filter, group, alert and details in this
   const { page } = opened
   await page.getByRole('search').waitFor()
   await page.locator(opener).first().click()
-  await page.getByText('Times, events and routes').click()
+  await page.getByText('Timeline and routes').click()
   await page.getByText('Last received').waitFor()
   let unread = await page.locator('body').ariaSnapshot()
   for (const expected of [

@@ -45,9 +45,9 @@ test('from the question what would happen, to the history of the resolved alert'
   await page.getByText('95 % full').click()
   const explanation = page.getByRole('region', { name: 'Notifications' })
   await explanation.getByRole('row', { name: /^db silenced · by ann: new disks/ }).waitFor()
-  await explanation.getByText('Times, events and routes').click()
-  await explanation.getByText('Latest events').click()
-  await explanation.getByText('The alert started firing.').waitFor()
+  await page.getByText('Timeline and routes').click()
+  await page.getByText('Latest events').click()
+  await page.getByText('The alert started firing.').waitFor()
   expect(sink.arrivals).toEqual([])
 
   await fetch(`${router.url}/api/v2/silence/${silenceID}`, { method: 'DELETE' })
@@ -60,11 +60,11 @@ test('from the question what would happen, to the history of the resolved alert'
   // Until the alert resolves, its group is flushed each second, and mostly there is nothing new.
   const story = page.getByRole('listitem').filter({ has: page.locator('time'), hasNotText: 'nothing had changed' })
   const texts = [
-    /db \(webhook\) was notified: all alerts resolved/,
-    /The alert resolved\./,
-    /db \(webhook\) was notified: first notification/,
-    /db was not notified: silenced by/,
-    /The alert started firing\./,
+    /db \(webhook\) · all alerts resolved/,
+    /Resolved\s+DiskFull/,
+    /db \(webhook\) · first notification/,
+    /db · silenced by/,
+    /Fired\s+DiskFull/,
   ]
   await expect.poll(() => story.allInnerTexts()).toEqual(texts.map((text) => expect.stringMatching(text)))
   await story.first().getByRole('button').last().click()

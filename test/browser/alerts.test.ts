@@ -128,12 +128,12 @@ describe('the list', () => {
     const { page } = opened
     await linesOf(page).first().click()
     await page.getByRole('link', { name: 'https://runbooks.example/disk' }).waitFor()
-    await page.getByText('Times, events and routes').click()
-    await page.getByRole('region', { name: 'Notifications' }).getByText('Latest events').click()
+    await page.getByText('Timeline and routes').click()
+    await page.getByText('Latest events').click()
     await page.getByText('The alert started firing.').waitFor()
     expect(hash(page)).toMatch(/open=[0-9a-f]{16}$/)
     await page.reload()
-    await page.getByRole('button', { name: 'Copy as JSON' }).waitFor()
+    await page.getByRole('button', { name: 'Copy', exact: true }).waitFor()
     await page.getByRole('button', { name: 'instance=db-9' }).click()
     await expect.poll(() => linesOf(page).count()).toBe(2)
     expect(hash(page)).toBe('#/alerts?filter={instance="db-9"}')
@@ -226,7 +226,7 @@ test.each([
   ['/?filter={alertname="Lag"}', ['Lag']],
   ['/alerts?group=team&customGrouping=true', ['team=db', 'team=none']],
   ['/alerts?group=&customGrouping=true', ['All alerts']],
-  ['/alerts?byRoute=true', ['DiskFull cluster=eu', 'ClusterDown cluster=ap', 'Lag cluster=eu']],
+  ['/alerts?byRoute=true', ['DiskFull cluster=eu', 'ClusterDown', 'Lag cluster=eu']],
   ['/alerts?order=oldest', ['Lag', 'DiskFull', 'ClusterDown']],
   ['/alerts?order=name', ['ClusterDown', 'DiskFull', 'Lag']],
 ])('the URL %s', async (address, expected) => {
@@ -260,7 +260,7 @@ test('keyboard shortcuts, help and command palette', async () => {
   await page.keyboard.press('x')
   await page.getByText('2 selected').waitFor()
   await page.keyboard.press('Enter')
-  await page.getByRole('button', { name: 'Copy link' }).waitFor()
+  await page.getByRole('button', { name: 'Copy', exact: true }).waitFor()
   await page.keyboard.press('Escape')
   await expect.poll(() => page.getByText('2 selected').count()).toBe(0)
   await page.keyboard.press('x')
@@ -288,12 +288,13 @@ test('time zone and theme are persisted', async () => {
   await using opened = await fixture.open('/alerts', { timezoneId: 'Asia/Tokyo' })
   const { page } = opened
   await linesOf(page).first().click()
+  await page.getByText('Timeline and routes').click()
   await page.getByRole('button', { name: 'Help and settings' }).click()
   await page.getByLabel('Time zone').selectOption('UTC')
   await page.getByText(/^[0-9-]+ [0-9:]+ UTC \(/).waitFor({ state: 'attached' })
   await page.getByLabel('Theme').selectOption('dark')
   await page.reload()
-  await page.getByText('Times, events and routes').click()
+  await page.getByText('Timeline and routes').click()
   await page.getByText(/^[0-9-]+ [0-9:]+ UTC \(/).waitFor()
   expect(await page.locator('html').getAttribute('data-theme')).toBe('dark')
 })
@@ -309,8 +310,8 @@ test.each([
   )
   const { page } = opened
   await linesOf(page).first().click()
-  await page.getByRole('button', { name: 'Copy link' }).waitFor()
-  await page.getByText('Times, events and routes').click()
+  await page.getByRole('button', { name: 'Copy', exact: true }).waitFor()
+  await page.getByText('Timeline and routes').click()
   // axe keeps the positions that it has measured, so nothing may arrive while it runs.
   await page.getByText('Way through the routes').waitFor()
   await page.getByRole('search').waitFor()
@@ -347,7 +348,7 @@ test('hostile labels stay text: no script runs, and only harmless URLs become li
   const { page } = opened
   await expect.poll(() => linesOf(page).count()).toBe(hostile.length)
   for (let index = 0; index < hostile.length; index++) await linesOf(page).nth(index).click()
-  await expect.poll(() => page.getByRole('button', { name: 'Copy link' }).count()).toBeGreaterThan(1)
+  await expect.poll(() => page.getByRole('button', { name: 'Copy', exact: true }).count()).toBeGreaterThan(1)
   const hrefs = await page
     .locator('a[href]')
     .evaluateAll((links) => links.map((link) => (link as HTMLAnchorElement).href))
@@ -402,9 +403,9 @@ test('while the server is down the page keeps its data, and afterwards it marks 
   expect(await filterOf(page).inputValue()).toBe('half a ma')
   await filterOf(page).fill('')
   await filterOf(page).blur()
-  await page.getByText('restored', { exact: true }).waitFor()
+  await page.getByText('not resent').waitFor()
   await send()
-  await expect.poll(() => page.getByText('restored', { exact: true }).count()).toBe(0)
+  await expect.poll(() => page.getByText('not resent').count()).toBe(0)
   expect(await linesOf(page).count()).toBe(1)
 })
 

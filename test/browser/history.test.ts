@@ -54,17 +54,19 @@ async function silence(alertname: string): Promise<string> {
 
 const entries = (page: Page): Locator => page.getByRole('listitem').filter({ has: page.locator('time') })
 const entry = (page: Page, text: string | RegExp): Locator => entries(page).filter({ hasText: text }).first()
+const toggle = (page: Page, text: string) => entry(page, text).getByRole('button').first().click()
 const hash = (page: Page): string => decodeURIComponent(new URL(page.url()).hash)
 
 describe('the list', () => {
   test('says what has happened, newest first, with a heading for each day', async () => {
     await using opened = await fixture.open('/history')
     const { page } = opened
-    await entry(page, 'ops (webhook) was notified: first notification.').getByText('2 alerts').waitFor()
-    await entry(page, /attempts? to notify broken \(webhook\) failed.*ECONNREFUSED/).waitFor()
-    await entry(page, 'ann created a silence: new disks <b>arrive</b>').getByText('alertname="Quiet"').waitFor()
+    await entry(page, 'ops (webhook) · first notification').getByText('2 alerts: db-1, db-2').waitFor()
+    await entry(page, /Failed.*Lag.*broken · .*ECONNREFUSED/).waitFor()
+    await entry(page, 'ann: new disks <b>arrive</b>').getByText('Quiet').waitFor()
     await page.getByRole('heading', { name: /^Today, / }).waitFor()
     expect(await entries(page).last().innerText()).toMatch(/The server started/)
+    await toggle(page, 'ops · silenced by')
     await entry(page, 'ops was not notified: silenced by').getByRole('link', { name: 'new disks' }).click()
     await page.getByRole('heading', { name: 'Active silence' }).waitFor()
     expect(opened.complaints).toEqual([])
@@ -73,8 +75,10 @@ describe('the list', () => {
   test('a label filters the list, and with Shift excludes its alerts', async () => {
     await using opened = await fixture.open('/history?show=alerts')
     const { page } = opened
-    await entry(page, 'db-1').getByRole('button', { name: 'Disk' }).click()
+    await toggle(page, 'db-1')
+    await entry(page, 'db-1').getByRole('button', { name: 'alertname=Disk' }).click()
     await expect.poll(() => entries(page).count()).toBe(2)
+    await toggle(page, 'db-1')
     await entry(page, 'db-1')
       .getByRole('button', { name: 'instance=db-1' })
       .click({ modifiers: ['Shift'] })
@@ -89,7 +93,7 @@ describe('the list', () => {
     const { page } = opened
     await page.getByRole('button', { name: '2 alerts' }).click()
     await page.getByRole('button', { name: 'instance=db-2' }).waitFor()
-    await page.getByRole('button', { name: 'show less' }).click()
+    await page.getByRole('button', { name: '2 alerts' }).click()
     await page.getByRole('button', { name: 'instance=db-2' }).waitFor({ state: 'detached' })
   })
 
@@ -171,7 +175,7 @@ describe('the list', () => {
 test('the overview counts notifications and failures, and leads to them', async () => {
   await using opened = await fixture.open('/history')
   const { page } = opened
-  await page.getByText(/^Last 24 hours: \d+ notifications?, \d+ failed attempts?$/).waitFor()
+  await page.getByText(/^Last 24 hours: \d+ notifications?, \d+ failed attempts?$/).click()
   await page.getByRole('row', { name: /^broken webhook / }).waitFor()
   const disk = page.getByRole('row', { name: /^Disk/ })
   await disk.getByRole('link', { name: '1', exact: true }).click()
@@ -230,12 +234,12 @@ test('a group, an alert, a silence and a receiver lead to their history', async 
   await using opened = await fixture.open('/alerts?filter={alertname="Lag"}')
   const { page } = opened
   await page.getByText('47 s behind').click()
-  await page.getByText('Times, events and routes').click()
+  await page.getByText('Timeline and routes').click()
   await page.getByTitle('History of this group').click()
   await entry(page, 'A group for broken was opened').waitFor()
   expect(await entries(page).filter({ hasText: 'of ops' }).count()).toBe(0)
   await page.goBack()
-  await page.getByText('Times, events and routes').click()
+  await page.getByText('Timeline and routes').click()
   await page.getByText('Way through the routes').click()
   await page.getByText('team="db" → broken: assigned').waitFor()
   await page.getByRole('link', { name: 'All history of this alert' }).click()
@@ -243,7 +247,7 @@ test('a group, an alert, a silence and a receiver lead to their history', async 
   expect(await entries(page).filter({ hasNotText: 'Lag' }).count()).toBe(0)
   await page.goto(`${fixture.router.url}/#/silences/${silenceId}`)
   await page.getByRole('main').getByRole('link', { name: 'History' }).click()
-  await entry(page, 'ops was not notified: silenced by').getByText('Quiet').waitFor()
+  await entry(page, 'ops · silenced by').getByText('Quiet').waitFor()
   await page.goBack()
   await page.getByRole('region', { name: 'What it muted' }).getByRole('link', { name: 'Quiet' }).waitFor()
   await page.goto(`${fixture.router.url}/#/status`)
@@ -265,8 +269,9 @@ describe('accessibility', () => {
     await expect.poll(focused).toBe(second)
     await page.keyboard.press('k')
     await expect.poll(focused).toBe(first)
+    await page.keyboard.press('Enter')
     await page.keyboard.press('Tab')
-    expect(await focused()).toBe('Disk')
+    expect(await focused()).toBe('alertname Disk')
   })
 
   test.each(['light', 'dark'] as const)('axe reports nothing serious on a phone: %s', async (colorScheme) => {
@@ -274,7 +279,7 @@ describe('accessibility', () => {
     await using opened = await fixture.open('/history?receiver=ops', { colorScheme, viewport })
     const { page } = opened
     await page
-      .getByRole('button', { name: /alerts$/ })
+      .getByRole('button', { name: /\d alerts/ })
       .first()
       .click()
     expect(await seriousFaults(page)).toEqual([])

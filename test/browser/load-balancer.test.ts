@@ -148,7 +148,7 @@ test('older entries are read page by page, by the page and by the command', asyn
   await expect
     .poll(async () => {
       await history.page.mouse.wheel(0, 5000)
-      return history.page.getByText('i100', { exact: true }).count()
+      return history.page.getByText(/\bi100$/).count()
     })
     .toBe(1)
 })

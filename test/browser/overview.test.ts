@@ -84,8 +84,8 @@ test('the details of an alert begin with its own text and its runbook', async ()
   const { page } = opened
   await page.setViewportSize({ width: 360, height: 740 })
   await page.locator('[aria-expanded][class*=opener]').click()
-  expect((await page.locator('[class*=details]').first().innerText()).replace(/\s+/g, ' ')).toMatch(
-    /^summary It is slow description Queries take 9 s runbook_url https:\/\/runbooks.example\/e .*team=db/,
+  expect((await page.locator('[class*=panel]').first().innerText()).replace(/\s+/g, ' ')).toMatch(
+    /^summary It is slow description Queries take 9 s .*Runbook .*team db/,
   )
   expect(await page.getByRole('link', { name: 'Dashboard', exact: true }).count()).toBe(0)
 })
@@ -116,6 +116,6 @@ test('a chart of the last day leads to what happened in an hour', async () => {
     .toMatch(/^New alerts per hour critical 2 0 (\d\d:\d\d ){6}now$/)
   await chart.getByRole('link', { name: /: 2 alerts: 2 critical$/ }).click()
   await expect.poll(() => hash(page)).toMatch(/^#\/history\?filter={cluster="eu"}&show=alerts&from=.*&to=/)
-  await expect.poll(() => page.getByText('The alert started firing.').count()).toBe(2)
+  await expect.poll(() => page.getByText('Fired', { exact: true }).count()).toBe(2)
   expect(opened.complaints).toEqual([])
 })

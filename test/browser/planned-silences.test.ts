@@ -76,7 +76,7 @@ test('one person silences two hosts for a night from suggestions, and another fi
   await second.page
     .getByText(/^night shift changed a silence of planner \(end from .* 02:00 to .* 03:00\): new disks$/)
     .waitFor()
-  await second.page.getByText('planner created a silence: new disks').waitFor()
+  await second.page.getByText(/^until .* · planner: new disks/).waitFor()
   expect([...first.complaints, ...second.complaints]).toEqual([])
 })
 

@@ -110,7 +110,7 @@ describe.each([
     ] as const) {
       await page.goto(`${fixture.router.url}/#${address}`)
       // A phone begins with the heat map folded away.
-      if (address === '/history' && viewport.width < 720) await page.getByText('Last 24 hours').click()
+      if (address === '/history') await page.getByText('Last 24 hours').click()
       const [names, more] = [page.locator(selector), page.getByRole('button', { name: /^Show \d+ more$/ })]
       await names.first().waitFor()
       while (address.startsWith('/alerts') && (await more.count()) > 0) await more.first().click()
@@ -257,9 +257,9 @@ test('a schedule whose response was lost is saved once', async () => {
 
 test('the failures of a notification are one line of the history, which opens', async () => {
   await visit('/history?show=failures&filter={alertname="KubeJobFailed",cluster="prod-eu-central-1"}')
-  const line = page.locator('[data-kind]', { hasText: 'earlier failure' }).first()
-  await line.locator('summary').click()
-  await expect.poll(() => line.getByText('status code 503').count()).toBeGreaterThan(1)
+  const line = page.locator('[data-kind]', { hasText: 'Failed ×' }).first()
+  await line.getByRole('button').click()
+  await expect.poll(() => line.locator('p').getByText('status code 503').count()).toBeGreaterThan(1)
 })
 
 test('among 40 silences, the calendar shows the next occurrence, whose silence names its schedule', async () => {

@@ -93,7 +93,7 @@ test('an opened alert fits on half a screen', async () => {
   await using opened = await fixture.open('/alerts?search=volume', { viewport: { width: 1440, height: 900 } })
   await lines(opened.page).first().click()
   await opened.page.getByRole('table').waitFor()
-  expect((await opened.page.locator('[class*=details]').first().boundingBox())?.height).toBeLessThanOrEqual(450)
+  expect((await opened.page.locator('[class*=panel]').first().boundingBox())?.height).toBeLessThanOrEqual(450)
 })
 
 test('the page of a link leads to the other groups that are unanswered', async () => {

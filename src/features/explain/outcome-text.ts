@@ -5,6 +5,7 @@ import { formatOrigin } from '../../model/config-origin.ts'
 import type { StopReason } from '../../model/events/event.ts'
 import { targetLabel } from '../../model/integration-name.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
+import { minute } from '../../model/time/instant.ts'
 import { instanceText } from '../history/history-text.ts'
 import type { Outcome } from './outcome.ts'
 import type { WireGap, WireSuppression } from './schema.ts'
@@ -87,6 +88,8 @@ export function outcomeCells(outcome: Outcome, file: string | undefined): Outcom
 
 /** Says why the history knows nothing about a time. */
 export function gapSentence({ cause, from = '', to }: WireGap): string {
+  // Times are shown without seconds, so both ends of a short gap would look the same.
+  if (cause === 'stopped' && Date.parse(to) - Date.parse(from) < minute) return t`The server was restarted at ${to}.`
   if (cause === 'stopped') return t`The server was not running from ${from} to ${to}.`
   if (cause === 'dropped') return t`The history lacks entries from before ${to}.`
   return t`The server ended without a shutdown, and started again at ${to}.`

@@ -168,7 +168,7 @@ export function acknowledgedText({ createdBy = '', comment, endsAt }: WireHistor
 }
 
 /** Translates the reason of a notification. */
-function reasonText(reason: string): string {
+export function reasonText(reason: string): string {
   return reasons.get(reason) ?? reason
 }
 
@@ -178,7 +178,7 @@ export function instanceText(name: string | undefined): string {
 }
 
 /** Says what suppresses an alert. `causes` lists the silences, alerts or time intervals. */
-function causeText(reason: string, causes: string): string {
+export function causeText(reason: string, causes: string): string {
   if (reason === 'silenced') return t`silenced by ${causes}`
   if (reason === 'inhibited') return t`inhibited by the alert ${causes}`
   if (reason === 'muted') return t`muted by the time interval ${causes}`

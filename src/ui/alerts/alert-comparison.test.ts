@@ -57,7 +57,6 @@ test('the header has what all alerts share, and a line the rest', () => {
   const comparison = compareAlerts(volumes, { title: { alertname: '', cluster: '' }, hidden: ['job'] })
   expect(comparison.sharedLabels.flat()).toEqual(['namespace', 'orders'])
   expect(comparison.sharedText).toBe('A persistent volume is nearly full.')
-  expect(volumes.map(comparison.textOf)[1]).toBe('The volume of … has 3 % left.')
 })
 
 test('the header claims nothing about alerts that the server has not sent', () => {

@@ -1,7 +1,6 @@
 // Divides what a list of alerts says between its header, which has what all of them share, and their lines, which have
 // the rest.
 
-import { textNames } from '../../model/annotation-names.ts'
 import { isIdentifying, isMinor } from '../../model/labels/distinguishing-labels.ts'
 import { isExporterLabel, type NamingLabels, namingLabels, placeNames } from '../../model/labels/naming-labels.ts'
 import { shortenValues } from '../../model/labels/shorten-values.ts'
@@ -11,8 +10,8 @@ import { type Label, type Labels, labelOf, namedValues, sharedLabels, summaryOf 
 /** A value that takes more than this share of its line loses what its neighbours have too. */
 const maxValueShare = 3 / 4
 
-/** In a text that is too long for its line, a longer value is shortened, because the line has it anyway. */
-const maxValueInText = 30
+/** A tag with a longer value comes after the others. */
+const maxValueInTag = 30
 
 /** No line has room for more labels. */
 const maxOthers = 40
@@ -66,8 +65,8 @@ export interface AlertComparison {
    * else. Labels that say little, or are the exporter's, are left out unless they tell two rows apart.
    */
   rowOf(alert: ComparedAlert): Readonly<Record<'object' | 'tags', readonly LineLabel[]>>
-  /** Returns the first text of an alert that not all have, shortened as far as its line requires. */
-  textOf(alert: ComparedAlert): string
+  /** Returns the names of the labels that identify an alert, in its line or in the header. */
+  namingOf(alert: ComparedAlert): readonly string[]
 }
 
 /** Compares the alerts of one list. The result is only valid for these alerts. */
@@ -93,13 +92,6 @@ export function compareAlerts(alerts: readonly ComparedAlert[], options: Compari
     shortenValues(
       alerts.map(({ labels }) => labelOf(labels, name)),
       maxValueLength,
-    ),
-  )
-
-  const inTextOf = cached((name: string) =>
-    shortenValues(
-      alerts.map(({ labels }) => labelOf(labels, name)),
-      maxValueInText,
     ),
   )
   const shortOf = (name: string, value: string): string =>
@@ -133,7 +125,7 @@ export function compareAlerts(alerts: readonly ComparedAlert[], options: Compari
     const words = new Set(said.split(/\s+/))
     const lateness = (name: string): number => {
       const value = labelOf(labels, name)
-      return words.has(value) ? 2 : Number(value.length > maxValueInText || /^job(?:_|$)/.test(name))
+      return words.has(value) ? 2 : Number(value.length > maxValueInTag || /^job(?:_|$)/.test(name))
     }
     const isShown = (name: string): boolean => !isMinor(name) && !isExporterLabel(name, namedValues(labels))
     const names = Object.keys(labels).filter(
@@ -161,29 +153,17 @@ export function compareAlerts(alerts: readonly ComparedAlert[], options: Compari
     sharedText,
     nameOf,
     labelsOf,
-    textOf(alert) {
-      const { labels, annotations = {} } = alert
-      const own = kindOf(labelOf(labels, 'alertname')).differingTexts.map((name) => labelOf(annotations, name))
-      let text = [...own, summaryOf(annotations)].find((each) => each !== '' && each !== sharedText) ?? ''
-      if (text.length <= lineLength) return text
-      for (const { name, value, short } of labelsOf(alert)) {
-        if (value.length > maxValueInText)
-          text = text.replaceAll(value, short === value ? () => inTextOf(name)(value) : () => '…')
-      }
-      return text
+    namingOf({ labels }) {
+      const { names, places } = kindOf(labelOf(labels, 'alertname'))
+      return columns.length > 0 ? columns : [...names, ...places]
     },
   }
 }
 
-/** Compares alerts with the same name. `differingTexts` has names of annotations. */
-function compareKind(
-  alerts: readonly ComparedAlert[],
-  { title = {}, hidden }: ComparisonOptions,
-): NamingLabels & { readonly differingTexts: readonly string[] } {
+/** Compares alerts with the same name. */
+function compareKind(alerts: readonly ComparedAlert[], { title = {}, hidden }: ComparisonOptions): NamingLabels {
   const [first = { labels: namedValues({}), annotations: namedValues({}) }, ...others] = alerts.map(
     ({ labels, annotations = {} }) => ({ labels: namedValues(labels, hidden), annotations: namedValues(annotations) }),
   )
-  const differs = (name: string): boolean =>
-    others.some(({ annotations }) => annotations.get(name) !== first.annotations.get(name))
-  return { ...namingLabels([first, ...others], Object.keys(title)), differingTexts: textNames.filter(differs) }
+  return namingLabels([first, ...others], Object.keys(title))
 }

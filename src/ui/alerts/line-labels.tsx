@@ -42,3 +42,18 @@ export function LabelTags({ labels, styles = {} }: Omit<LineLabelsProps, 'hasCol
     </span>
   ))
 }
+
+/** The right column of a line. The text is cut to make room for the tags named in `needed`, and partly for others. */
+export function TextAndTags(props: LineLabelsProps & { readonly text: string; readonly needed?: readonly string[] }) {
+  const { text, needed = [], labels, styles = {} } = props
+  const first = labels.filter(({ name }) => text !== '' && needed.includes(name))
+  return (
+    <>
+      <span className={classes.lead} hidden={text === ''}>
+        <span title={text}>{text}</span>
+        <LabelTags labels={first} styles={styles} />
+      </span>
+      <LabelTags labels={labels.filter((label) => !first.includes(label))} styles={styles} />
+    </>
+  )
+}

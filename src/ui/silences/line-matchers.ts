@@ -27,7 +27,7 @@ export function lineMatchers(matchers: readonly Matcher[], annotations: Labels =
   const toLabel = (each: Matcher): LineLabel => {
     const [operator, value] = [each.onlyValues ? '=' : each.type, shownValue(each)]
     const isNameOptional = !!named && operator === '=' && !!(inObject(each) || undefined)?.isNameOptional
-    return { name: each.name, operator, value, short: value || '""', isNameOptional }
+    return { name: each.name, operator, value, short: value, isNameOptional }
   }
   return {
     name: named ? shownValue(named) : '',
@@ -37,5 +37,5 @@ export function lineMatchers(matchers: readonly Matcher[], annotations: Labels =
 }
 
 function shownValue({ onlyValues, value }: Matcher): string {
-  return onlyValues?.join(', ') ?? value
+  return onlyValues?.map((each) => each || '""').join(', ') ?? (value || '""')
 }

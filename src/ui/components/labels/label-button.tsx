@@ -13,8 +13,8 @@ export interface LabelButtonProps {
   readonly name: string
   readonly value: string
   readonly onPick: PickLabel
-  /** `title` shows the value in bold, and omits the name of the `alertname` label. */
-  readonly variant: 'chip' | 'text' | 'title'
+  /** `title` shows the value in bold, and omits the name `alertname`. `row` needs a grid with two columns. */
+  readonly variant: 'row' | 'title'
   /** The colour behind the value. By default it has none. */
   readonly color?: WireColor | undefined
 }
@@ -29,9 +29,11 @@ export function LabelButton({ name, value, onPick, variant, color }: LabelButton
       type="button"
       className={`${classes.label} ${classes[variant]}`}
       title={t`Click to filter by ${name}="${value}", Shift-click to exclude it`}
+      aria-label={variant === 'row' ? `${name}=${value}` : undefined}
       onClick={pick}
     >
-      {variant === 'title' && name === 'alertname' ? null : <span className={classes.name}>{name}=</span>}
+      {variant === 'row' && <span className="quiet">{name} </span>}
+      {variant === 'title' && name !== 'alertname' && <span className="quiet">{name}=</span>}
       <span className={classes.value} data-color={color}>
         {value === '' ? t`none` : withBreaks(value)}
       </span>

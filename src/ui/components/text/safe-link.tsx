@@ -1,17 +1,12 @@
 // Renders text from labels, annotations and comments. URLs in the text become links if `safeHref` accepts them.
 
-import type { ReactNode } from 'react'
+import type { ComponentProps } from 'react'
 import { safeHref, splitLinks, type TextPart } from './safe-href.ts'
 
 /** A link that opens a new tab. Renders nothing when `safeHref` rejects the URL. */
-export function SafeLink({ href, children }: { readonly href: string; readonly children: ReactNode }) {
+export function SafeLink({ href = '', ...props }: Pick<ComponentProps<'a'>, 'href' | 'className' | 'children'>) {
   const safe = safeHref(href)
-  if (safe === undefined) return null
-  return (
-    <a href={safe} target="_blank" rel="noopener noreferrer">
-      {children}
-    </a>
-  )
+  return safe !== undefined && <a href={safe} target="_blank" rel="noopener noreferrer" {...props} />
 }
 
 /** A text in which the URLs are links. */

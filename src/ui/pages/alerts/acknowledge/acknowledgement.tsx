@@ -52,11 +52,13 @@ export function AcknowledgementButtons({ fingerprint }: { readonly fingerprint: 
   if (!useMaySilence()) return null
   return (
     <>
-      <Button onClick={() => acknowledge([fingerprint], true)}>
+      <Button variant="text" onClick={() => acknowledge([fingerprint], true)}>
         {isAcknowledged ? t`Change acknowledgement` : t`Acknowledge with a note`}
       </Button>
-      {isAcknowledged && <Button onClick={() => remove([fingerprint])}>{t`Remove acknowledgement`}</Button>}
-      <EscalateButton alerts={{ fingerprints: [fingerprint] }} onRequest={onRequest} />
+      {isAcknowledged && (
+        <Button variant="text" onClick={() => remove([fingerprint])}>{t`Remove acknowledgement`}</Button>
+      )}
+      <EscalateButton variant="text" alerts={{ fingerprints: [fingerprint] }} onRequest={onRequest} />
       {dialog}
     </>
   )

@@ -1,10 +1,8 @@
-// Says who was notified of an alert, who was not and why, and what comes next. What has happened to the alert so far is
-// folded away.
+// Says who was notified of an alert, who was not and why, and what comes next. Also shows the alert's past.
 
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
-import type { ReactNode } from 'react'
 import { gapSentence } from '../../../../features/explain/outcome-text.ts'
 import type { WireExplanation, WireOutcome } from '../../../../features/explain/schema.ts'
 import { historyText } from '../../../../features/history/history-text.ts'
@@ -19,39 +17,14 @@ import { LifeAxis } from './life-axis.tsx'
 /** How many entries of the history are shown. */
 const maxEntries = 10
 
-/** @param props.children further facts, which are folded away */
-export function AlertExplanation({
-  fingerprint,
-  children,
-}: {
-  readonly fingerprint: string
-  readonly children: ReactNode
-}) {
+export function AlertExplanation({ fingerprint }: { readonly fingerprint: string }) {
   const { data, error } = useExplanation(fingerprint)
+  const { outcomes = [], gaps = [], flapping, assumes } = data ?? {}
   // The section has a minimum height even when it is empty, so the list below it moves less when the response arrives.
   return (
     <section className={classes.explanation} aria-label={t`Notifications`}>
       {error !== null && <p>{t`The notifications of this alert could not be loaded: ${error.message}`}</p>}
-      {data !== undefined && <Explanation explanation={data} />}
-      <details className={classes.more}>
-        <summary>{t`Times, events and routes`}</summary>
-        <div>
-          {children}
-          {data !== undefined && <LifeAxis explanation={data} />}
-          {data !== undefined && data.history.length > 0 && <Events history={data.history} />}
-          {data !== undefined && <ExplanationTree explanation={data} />}
-          <Link to="/history" search={{ fingerprint: [fingerprint] }}>{t`All history of this alert`}</Link>
-        </div>
-      </details>
-    </section>
-  )
-}
-
-function Explanation({ explanation }: { readonly explanation: WireExplanation }) {
-  const { outcomes, gaps = [], flapping, assumes } = explanation
-  return (
-    <>
-      {assumes === undefined && outcomes.length > 0 && <OutcomeTable explanation={explanation} />}
+      {data && assumes === undefined && outcomes.length > 0 && <OutcomeTable explanation={data} />}
       {gaps.map((gap) => (
         <p key={gap.to}>
           <TextWithTimes text={gapSentence(gap)} />
@@ -64,7 +37,19 @@ function Explanation({ explanation }: { readonly explanation: WireExplanation })
           </Trans>
         </p>
       )}
-    </>
+    </section>
+  )
+}
+
+export function AlertTimeline({ fingerprint }: { readonly fingerprint: string }) {
+  const { data } = useExplanation(fingerprint)
+  return (
+    <div className={classes.explanation}>
+      {data !== undefined && <LifeAxis explanation={data} />}
+      {data !== undefined && data.history.length > 0 && <Events history={data.history} />}
+      {data !== undefined && <ExplanationTree explanation={data} />}
+      <Link to="/history" search={{ fingerprint: [fingerprint] }}>{t`All history of this alert`}</Link>
+    </div>
   )
 }
 
@@ -85,33 +70,27 @@ function OutcomeTable({ explanation: { outcomes, config } }: { readonly explanat
         <tr>
           <th scope="col">{t`Receiver`}</th>
           <th scope="col">{t`State`}</th>
-          <th scope="col">{t`Next`}</th>
         </tr>
       </thead>
       <tbody>
-        {outcomeRows(outcomes, config?.file).map(({ outcome, target, state, details, next }) => {
-          return (
-            <tr key={`${outcome.routeId} ${target}`} data-state={outcome.state}>
-              <th scope="row">{target}</th>
-              <td>
-                <strong>
-                  <span aria-hidden="true">{marks[outcome.state] ?? '○'} </span>
-                  {state}
-                </strong>{' '}
-                {outcome.at !== undefined && <ShortTime at={outcome.at} />}
-                {details.map((text) => (
-                  <span key={text} className="quiet">
-                    {' · '}
-                    <TextWithTimes text={text} />
-                  </span>
-                ))}
-              </td>
-              <td>
-                <TextWithTimes text={next} />
-              </td>
-            </tr>
-          )
-        })}
+        {outcomeRows(outcomes, config?.file).map(({ outcome, target, state, details, next }) => (
+          <tr key={`${outcome.routeId} ${target}`} data-state={outcome.state}>
+            <th scope="row">{target}</th>
+            <td>
+              <strong>
+                <span aria-hidden="true">{marks[outcome.state] ?? '○'} </span>
+                {state}
+              </strong>{' '}
+              {outcome.at !== undefined && <ShortTime at={outcome.at} />}
+              {[...details, next].filter(Boolean).map((text) => (
+                <span key={text} className="quiet">
+                  {' · '}
+                  <TextWithTimes text={text} />
+                </span>
+              ))}
+            </td>
+          </tr>
+        ))}
       </tbody>
     </table>
   )

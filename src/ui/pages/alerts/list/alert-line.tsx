@@ -7,7 +7,7 @@ import type { WireAlert } from '../../../../api/v2/schema.ts'
 import type { WireAcknowledgement } from '../../../../features/acknowledgements/schema.ts'
 import type { WireEscalation } from '../../../../features/escalation/schema.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
-import { LabelTags, LineLabels } from '../../../alerts/line-labels.tsx'
+import { LineLabels, TextAndTags } from '../../../alerts/line-labels.tsx'
 import { severityText } from '../../../alerts/severity.ts'
 import { useSilences } from '../../../api/queries.ts'
 import card from '../../../components/card/card.module.css'
@@ -83,7 +83,9 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
     <>
       {addedAt !== undefined && <NewBadge addedAt={addedAt} />}
       {line.isRemoved && <span>{t`removed`}</span>}
-      {isRestored && <span title={t`Read from disk after a restart, and not received again yet`}>{t`restored`}</span>}
+      {isRestored && (
+        <span title={t`Read from disk after a restart, and not received again yet`}>{t`not resent`} ·</span>
+      )}
       {!isLone && acknowledgement && <AcknowledgedBadge {...acknowledgement} />}
       {!acknowledgement && !line.isRemoved && !facts.escalation && props.escalation && (
         <NextStepBadge {...props.escalation} />
@@ -112,12 +114,7 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
     >
       <CardLine
         selection={!isLone && { label: t`Select ${title}`, isSelected, toggle }}
-        text={
-          <>
-            {text !== '' && <span>{text}</span>}
-            <LabelTags labels={tags} styles={styles} />
-          </>
-        }
+        text={<TextAndTags text={text} labels={tags} needed={facts.comparison.namingOf(alert)} styles={styles} />}
         state={state}
         actions={!isLone && <SilenceLink alert={alert} />}
         onClick={toggleOpen}

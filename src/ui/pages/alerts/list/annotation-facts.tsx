@@ -2,17 +2,19 @@
 
 import { t } from '@lingui/core/macro'
 import { runbookNames, textNames } from '../../../../model/annotation-names.ts'
+import { runbookHref } from '../../../alerts/external-links.ts'
 import { useSharedViews } from '../../../api/queries.ts'
-import { Fact } from '../../../components/fact-list/fact-list.tsx'
+import { Fact, FactList } from '../../../components/fact-list/fact-list.tsx'
 import { TextWithLinks } from '../../../components/text/safe-link.tsx'
 import { type Labels, labelOf } from '../../../filter/labels.ts'
 
-/** Renders the facts of a `FactList`, first those that say what is wrong and what to do. */
+/** Those that say what is wrong come first. The runbook has a button instead, if it is only a URL. */
 export function AnnotationFacts({ annotations }: { readonly annotations: Labels }) {
   const { first = [], hidden = [] } = useSharedViews().data?.annotations ?? {}
   const all = new Set([...first, ...textNames, ...runbookNames, ...Object.keys(annotations)])
-  const names = [...all].filter((name) => Object.hasOwn(annotations, name))
-  return names.map((name) => {
+  const isButton = (name: string) => runbookNames.includes(name) && annotations[name] === runbookHref(annotations)
+  const names = [...all].filter((name) => Object.hasOwn(annotations, name) && !isButton(name))
+  const facts = names.map((name) => {
     const text = <TextWithLinks text={labelOf(annotations, name)} />
     return (
       <Fact key={name} name={name}>
@@ -27,4 +29,5 @@ export function AnnotationFacts({ annotations }: { readonly annotations: Labels 
       </Fact>
     )
   })
+  return facts.length > 0 && <FactList>{facts}</FactList>
 }

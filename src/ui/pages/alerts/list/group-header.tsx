@@ -3,9 +3,10 @@
 import { t } from '@lingui/core/macro'
 import { memo } from 'react'
 import type { WireAcknowledgement } from '../../../../features/acknowledgements/schema.ts'
+import { placeNames } from '../../../../model/labels/naming-labels.ts'
 import { LabelButtons } from '../../../alerts/label-buttons.tsx'
 import type { LabelStyles } from '../../../alerts/label-styles.ts'
-import { LabelTags } from '../../../alerts/line-labels.tsx'
+import { TextAndTags } from '../../../alerts/line-labels.tsx'
 import { severities, severityText } from '../../../alerts/severity.ts'
 import { WebhookHint } from '../../../alerts/webhook-hint.tsx'
 import card from '../../../components/card/card.module.css'
@@ -47,7 +48,7 @@ export const GroupHeader = memo(function GroupHeader(props: GroupHeaderProps) {
   const { group, facts, view, styles, selected, acknowledgement, actions } = props
   const { onlyShown, comparison, texts } = facts
   const lone = facts.lone?.entry.alert
-  const labels = titleLabels(group.title)
+  const labels = titleLabels(facts.title)
   const alerts = onlyShown ?? (lone ? [lone] : group.entries.map(({ alert }) => alert))
   const count = alerts.length + (onlyShown ? 0 : group.more)
   const isSelected = alerts.length > 0 && alerts.every(({ fingerprint }) => selected.has(fingerprint))
@@ -61,6 +62,7 @@ export const GroupHeader = memo(function GroupHeader(props: GroupHeaderProps) {
     .map(([, value]) => value)
     .join(' ')
   const shared = comparison.sharedLabels.map(([name, value]) => ({ name, value, short: value, isNameOptional: false }))
+  const hosts = shared.flatMap(({ name }) => (placeNames.includes(name) ? [] : name))
   const search = onlyShown ? silenceSearch(onlyShown) : silenceListSearch(view, group.id)
   return (
     <div
@@ -72,10 +74,12 @@ export const GroupHeader = memo(function GroupHeader(props: GroupHeaderProps) {
       <CardLine
         selection={{ label: lone ? t`Select ${name}` : t`Select all of ${name}`, isSelected, toggle }}
         text={
-          <>
-            {texts.header !== '' && <span>{texts.header}</span>}
-            <LabelTags labels={[...shared, ...comparison.sharedOthers]} styles={styles} />
-          </>
+          <TextAndTags
+            text={texts.header}
+            labels={[...shared, ...comparison.sharedOthers]}
+            needed={hosts}
+            styles={styles}
+          />
         }
         state={
           <>

@@ -1,9 +1,8 @@
 // Divides the texts of a group's alerts between its header and its rows. The function is pure.
 
-import { quoteMeta } from '../../../../formats/go/text/quote-meta.ts'
 import { textNames } from '../../../../model/annotation-names.ts'
 import { cached } from '../../../cached.ts'
-import { type Labels, labelOf, summaryOf } from '../../../filter/labels.ts'
+import { type Labels, labelOf } from '../../../filter/labels.ts'
 
 interface Described {
   readonly labels: Labels
@@ -16,44 +15,43 @@ export interface RowTexts {
   readonly textOf: (alert: Described) => string
 }
 
-/** How many of the words with which all texts begin a row keeps. */
-const contextWords = 2
-
-/** As in "38% throttling in namespace … for container …." */
-const placesAtEnd = /(?: (?:in|on|for|of|at)(?: \w+)? …[^\s\w]*){1,5}$/
+/** "The instance db-1 is down" says no more than "db-1 down". */
+const fillers = 'a an the is are has was on in of for at instance host'.split(' ')
 
 /**
- * "db-1 is down" and "db-2 is down" differ only in a label, so the header says "… is down", and the rows nothing. If
- * the descriptions are "The disk of db-1 has 4% free" and "The disk of db-2 has 2% free", a row says "has 4% free".
+ * A text is shown whole or not at all. The header has one that all alerts share, and a row one that sets its alert
+ * apart. "db-1 is down" is left out of the row db-1 of `HostDown`.
+ * @param shownNames returns the labels by which an alert is named
  */
-export function rowTexts(alerts: readonly Described[]): RowTexts {
-  const [first] = alerts
-  const isShared = (textOf: RowTexts['textOf']): boolean => new Set(alerts.map(textOf)).size === 1
-  const differs = cached((name: string) => !isShared(({ labels }) => labelOf(labels, name)))
-  if (first === undefined || differs('alertname'))
-    return { header: '', textOf: ({ annotations, labels }) => tidy(summaryOf(annotations), labels) }
-  const withoutValues = (text: string, { labels }: Described): string =>
-    Object.entries(labels)
-      // A small number is in many texts by chance.
-      .flatMap(([name, value]) => (differs(name) && !/^\d{0,2}$/.test(value) && text.includes(value) ? value : []))
-      .sort((one, other) => other.length - one.length)
-      .reduce((rest, value) => rest.replace(asWord(value), '…'), tidy(text, labels))
-  const summary = (alert: Described): string => withoutValues(summaryOf(alert.annotations), alert)
-  const header = isShared(summary) ? summary(first) : ''
-  const textIn = (name: string) => cached((alert: Described) => withoutValues(labelOf(alert.annotations, name), alert))
-  const whole = textNames.map(textIn).find((textOf) => !isShared(textOf))
-  if (whole === undefined || header === '') return { header, textOf: whole ?? (() => '') }
-  const trimmed = (alert: Described): string => whole(alert).replace(placesAtEnd, '')
-  const end = (alert: Described): string => trimmed(alert).replace(/^.*…\S* /, '')
-  const own = isShared(end) ? trimmed : end
-  const [some = [], ...others] = alerts.map((alert) => own(alert).split(' '))
-  const shared = some.findIndex((word, index) => others.some((words) => words[index] !== word))
-  const skipped = Math.max(shared - contextWords, 0)
-  return { header, textOf: (alert) => own(alert).split(' ').slice(skipped).join(' ') }
+export function rowTexts(alerts: readonly Described[], shownNames: (alert: Described) => readonly string[]): RowTexts {
+  const textsOf = cached((alert: Described) =>
+    textNames
+      .map((name) => tidy(labelOf(alert.annotations, name), alert.labels))
+      .map((text) => ({ text, news: newWords(text, alert.labels, shownNames(alert)) }))
+      .filter(({ news }) => news !== ''),
+  )
+  const sharedBy = (part: 'text' | 'news'): readonly string[] =>
+    (alerts[0] ? textsOf(alerts[0]) : [])
+      .map((each) => each[part])
+      .filter((value) => alerts.every((alert) => textsOf(alert).some((each) => each[part] === value)))
+  const [[header = ''], sharedNews] = [sharedBy('text'), sharedBy('news')]
+  const ownText = (alert: Described): string =>
+    (textsOf(alert).find(({ news }) => !sharedNews.includes(news)) ?? textsOf(alert)[0])?.text ?? ''
+  return { header, textOf: (alert) => (ownText(alert) === header ? '' : ownText(alert)) }
 }
 
-function asWord(value: string): RegExp {
-  return new RegExp(`(?<![a-z\\d])${quoteMeta(value.slice(0, 1000))}(?![a-z\\d])`, 'g')
+/** Returns the words of a text that are neither in the alert's name nor in the given labels. */
+function newWords(text: string, labels: Labels, names: readonly string[]): string {
+  const wordsOf = (any: string): string[] => any.toLowerCase().match(/[\p{L}\p{N}\p{So}]+/gu) ?? []
+  const inName = wordsOf(labelOf(labels, 'alertname').replace(/[A-Z][a-z]+|\d+/g, ' $& '))
+  const known = [...fillers, ...inName, ...names]
+  // A number may be in a text by chance, as in a lag of 0 in the partition 0.
+  const values = names.map((name) => labelOf(labels, name)).filter((value) => /\D/.test(value))
+  const rest = [...values, ...values.map((value) => value.replace(/:\d+$/, ''))]
+    .sort((one, other) => other.length - one.length)
+    .reduce((left, value) => left.replaceAll(` ${wordsOf(value).join(' ')} `, ' '), ` ${wordsOf(text).join(' ')} `)
+  const isKnown = (word: string) => known.includes(word) || (word.length > 3 && inName.join('').includes(word))
+  return `${wordsOf(rest).filter((word) => !isKnown(word))}`
 }
 
 /** Many public rules end their texts with `(instance db-1)`, or with `VALUE = 0.0364349935 LABELS = map[…]`. */

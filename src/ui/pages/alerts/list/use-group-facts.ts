@@ -5,6 +5,7 @@ import type { WireAlert } from '../../../../api/v2/schema.ts'
 import type { WireEscalation } from '../../../../features/escalation/schema.ts'
 import { type AlertComparison, compareAlerts } from '../../../alerts/alert-comparison.ts'
 import { cached } from '../../../cached.ts'
+import type { Labels } from '../../../filter/labels.ts'
 import { sharedEscalation, useEscalations } from '../acknowledge/next-step.tsx'
 import { type Failure, failuresOf } from '../view-model/deliveries.ts'
 import type { Row } from '../view-model/rows.ts'
@@ -16,6 +17,8 @@ import { type RowTexts, rowTexts } from './row-texts.ts'
 const maxValueLength = 48
 
 export interface GroupFacts {
+  /** The group's labels. With `group_by: ['...']`, it is only the name, so that the row shows the object. */
+  readonly title: Labels
   readonly comparison: AlertComparison
   /**
    * The firing alerts that have a line, if the list holds back others. The actions of the group spare what the user has
@@ -44,16 +47,22 @@ export function useGroupFacts(
   return useMemo(
     () =>
       cached(({ group, entries }: StableGroup) => {
-        const { title, more, entries: firing, sources } = group
+        const { more, entries: firing, sources } = group
         const alerts = entries.map(({ entry }) => entry.alert)
         const open = firing.flatMap(({ alert, isAcknowledged }) => (isAcknowledged ? [] : alert.fingerprint))
         const shown = entries.flatMap(({ entry, isRemoved }) => (isRemoved ? [] : entry.alert))
+        const compare = (title: Labels): AlertComparison =>
+          compareAlerts(alerts, { title, columns, hidden, common, isPartial: more > 0, maxValueLength })
+        const lone = entries.length + more === 1 ? entries[0] : undefined
+        const { alertname } = group.title
+        const isAllInTitle = lone && group.routed[0] && !compare(group.title).labelsOf(lone.entry.alert)[0]
+        const title = isAllInTitle && alertname ? { alertname } : group.title
+        const comparison = compare(title)
         return {
+          ...{ title, comparison, lone },
           onlyShown: more === 0 && shown.length < firing.length ? shown : undefined,
-          comparison: compareAlerts(alerts, { title, columns, hidden, common, isPartial: more > 0, maxValueLength }),
-          texts: rowTexts(alerts),
+          texts: rowTexts(alerts, comparison.namingOf),
           isAwaited: sources.some(({ group }) => group.expectsAcknowledgement),
-          lone: entries.length + more === 1 ? entries[0] : undefined,
           failures: failuresOf(group),
           isUnacknowledged: open.length + more > 0,
           escalation: sharedEscalation(open.map((each) => escalations?.get(each))),

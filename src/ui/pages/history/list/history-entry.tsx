@@ -1,22 +1,24 @@
-// One entry of the history: when it happened, what happened in one sentence, and to which alerts.
+// One entry of the history: a line, and if it is opened the whole sentence, the labels, and what was sent.
 
-import { plural, t } from '@lingui/core/macro'
+import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
-import { memo, useState } from 'react'
+import { memo, useMemo } from 'react'
 import { historyText } from '../../../../features/history/history-text.ts'
 import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
-import { pathOfKey } from '../../../../model/delivery-path.ts'
-import { compareAlerts } from '../../../alerts/alert-comparison.ts'
+import { LabelButtons } from '../../../alerts/label-buttons.tsx'
+import panel from '../../../alerts/panel.module.css'
 import { severityOf } from '../../../alerts/severity.ts'
 import { useGroups } from '../../../api/queries.ts'
-import { LabelButton, type PickLabel } from '../../../components/labels/label-button.tsx'
+import card from '../../../components/card/card.module.css'
+import type { PickLabel } from '../../../components/labels/label-button.tsx'
 import { formatExactTime, formatTimeOfDay } from '../../../components/time/format-time.ts'
 import { TextWithTimes } from '../../../components/time/text-with-times.tsx'
 import { ShortTime } from '../../../components/time/times.tsx'
-import { labelOf, sharedLabels, sortedLabels } from '../../../filter/labels.ts'
-import { alertCountText, moreText } from '../../../i18n/terms.ts'
+import { labelOf, sortedLabels } from '../../../filter/labels.ts'
+import { moreText } from '../../../i18n/terms.ts'
 import type { TimeZone } from '../../../settings/settings.ts'
+import { eventLine } from '../model/event-line.ts'
 import classes from './history-entry.module.css'
 import { SentPayload } from './sent-payload.tsx'
 
@@ -34,52 +36,57 @@ interface HistoryEntryProps {
 }
 
 export const HistoryEntry = memo(function HistoryEntry(props: HistoryEntryProps) {
-  const { entry, zone, isOpen } = props
+  const { entry, earlier = [], zone, isOpen } = props
   const at = Date.parse(entry.at)
+  const { event, name, object, detail } = useMemo(() => eventLine(entry), [entry])
   const severity = entry.kind === 'alert firing' ? severityOf(entry.alerts[0]?.labels ?? {}) : undefined
+  const times = [entry, ...earlier].reduce((sum, each) => sum + (each.isReplaced ? 0 : (each.times ?? 1)), 0)
   return (
-    <div className={classes.entry} tabIndex={-1} data-kind={entry.kind} data-severity={severity}>
-      <time className={classes.time} dateTime={entry.at} title={formatExactTime(at, zone)}>
-        {formatTimeOfDay(at, zone)}
-      </time>
-      <div className={classes.text}>
-        <Sentence entry={entry} />
-        <Repetitions entry={entry} />
-        {props.earlier && <EarlierFailures entries={props.earlier} zone={zone} />}
-      </div>
-      <div className={classes.subject}>
-        <Subject {...props} />
-      </div>
-      {isOpen && entry.hasPayload && <SentPayload id={entry.id} instance={props.instance} />}
+    <div className={card.part} data-kind={entry.kind}>
+      <button type="button" className={classes.line} aria-expanded={isOpen} onClick={() => props.onToggle(entry.id)}>
+        <time className="quiet figures" dateTime={entry.at} title={formatExactTime(at, zone)}>
+          {formatTimeOfDay(at, zone)}
+        </time>
+        <span className={classes.event} data-severity={severity}>
+          {event} {times > 1 && `×${times}`}
+        </span>
+        <strong title={name}>{name}</strong>
+        <span title={object}>{object}</span>
+        <span className="quiet">
+          <TextWithTimes text={detail} />
+        </span>
+      </button>
+      {isOpen && <Details {...props} />}
     </div>
   )
 })
 
-function EarlierFailures({
-  entries,
-  zone,
-}: {
-  readonly entries: readonly WireHistoryEntry[]
-  readonly zone: TimeZone
-}) {
-  const [isOpen, setOpen] = useState(false)
-  const since = formatTimeOfDay(Date.parse(entries.at(-1)?.at ?? ''), zone)
+function Details({ entry, earlier = [], instance, zone, onPickLabel }: HistoryEntryProps) {
+  const { id, alerts, alertCount, groupKey, silence, schedule, matchers = [] } = entry
   return (
-    <details className={classes.earlier} onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>
-        {plural(entries.length, { one: `# earlier failure at ${since}`, other: `# earlier failures since ${since}` })}
-      </summary>
-      {isOpen &&
-        entries.map((entry) => (
-          <p key={entry.id}>
-            <time className="figures" dateTime={entry.at}>
-              {formatTimeOfDay(Date.parse(entry.at), zone)}
-            </time>{' '}
-            {historyText(entry)}
-            <Repetitions entry={entry} />
+    <div className={panel.panel}>
+      <div>
+        {[entry, ...earlier].map((each) => (
+          <p key={each.id} className={classes.sentence}>
+            {earlier.length > 0 && <span className="quiet figures">{formatTimeOfDay(Date.parse(each.at), zone)} </span>}
+            <Sentence entry={each} />
+            <Repetitions entry={each} />
           </p>
         ))}
-    </details>
+        {groupKey && <Link to="/history" search={{ group_key: [groupKey] }}>{t`History of this group`}</Link>}
+        {entry.hasPayload && <SentPayload id={id} instance={instance} />}
+      </div>
+      <div>
+        {silence && <SilenceLink id={silence} name={matchers.join(', ')} />}
+        {schedule && !silence && <Link to="/silences/calendar">{matchers.join(', ')}</Link>}
+        {alerts.map(({ fingerprint, labels }) => (
+          <div key={fingerprint} className={panel.labels}>
+            <LabelButtons labels={sortedLabels(labels)} styles={{}} onPick={onPickLabel} variant="row" />
+          </div>
+        ))}
+        {alertCount > alerts.length && <p className="quiet">{moreText(alertCount - alerts.length)}</p>}
+      </div>
+    </div>
   )
 }
 
@@ -147,83 +154,4 @@ function Repetitions({ entry: { kind, until, times = 1 } }: { readonly entry: Wi
       )}
     </span>
   )
-}
-
-/** What the entry is about: alerts, a group, or a silence. */
-function Subject({ entry, isOpen, onToggle, onPickLabel }: HistoryEntryProps) {
-  const { id, alerts, alertCount, groupKey, silence, matchers = [], hasPayload = false } = entry
-  if (silence !== undefined) {
-    return (
-      <Link className={classes.link} to="/silences/$silenceId" params={{ silenceId: silence }}>
-        {matchers.join(', ')}
-      </Link>
-    )
-  }
-  if (entry.schedule !== undefined) {
-    return (
-      <Link className={classes.link} to="/silences/calendar">
-        {matchers.join(', ')}
-      </Link>
-    )
-  }
-  if (alerts.length === 0) {
-    return groupKey === undefined ? null : (
-      <Link className={classes.link} to="/history" search={{ group_key: [groupKey] }}>
-        {groupText(groupKey)}
-      </Link>
-    )
-  }
-  const shared = sharedLabels(alerts)
-  const whole = { labels: Object.fromEntries(shared), annotations: entry.annotations ?? {} }
-  const naming = compareAlerts([whole]).labelsOf(whole)
-  const important = ['alertname', ...naming.map(({ name }) => name), 'severity'].flatMap((name) =>
-    shared.filter(([each]) => each === name),
-  )
-  const hasMore = alertCount > 1 || shared.length > important.length || hasPayload
-  return (
-    <>
-      {!isOpen && <Labels labels={important} onPickLabel={onPickLabel} />}
-      {isOpen &&
-        alerts.map(({ fingerprint, labels }) => (
-          <div key={fingerprint} className={classes.alert}>
-            <Labels labels={sortedLabels(labels)} onPickLabel={onPickLabel} />
-          </div>
-        ))}
-      {isOpen && alertCount > alerts.length && <div className="quiet">{moreText(alertCount - alerts.length)}</div>}
-      {hasMore && (
-        <button type="button" className={classes.toggle} aria-expanded={isOpen} onClick={() => onToggle(id)}>
-          {isOpen
-            ? t`show less`
-            : alertCount > 1
-              ? alertCountText(alertCount)
-              : hasPayload
-                ? t`details`
-                : t`all labels`}
-        </button>
-      )}
-    </>
-  )
-}
-
-/** Returns the labels of a group, which its key has after the path of its route. */
-function groupText(groupKey: string): string {
-  const [, labels = ''] = /^.*\}:\{(.*)\}$/s.exec(pathOfKey(groupKey).group) ?? []
-  return labels || t`All alerts`
-}
-
-interface LabelsProps {
-  readonly labels: readonly (readonly [string, string])[]
-  readonly onPickLabel: PickLabel
-}
-
-function Labels({ labels, onPickLabel }: LabelsProps) {
-  return labels.map(([name, value]) => (
-    <LabelButton
-      key={name}
-      name={name}
-      value={value}
-      onPick={onPickLabel}
-      variant={name === 'alertname' ? 'title' : 'text'}
-    />
-  ))
 }

@@ -4,6 +4,7 @@
 import { t } from '@lingui/core/macro'
 import { useEffect, useMemo } from 'react'
 import { Button } from '../../../components/button/button.tsx'
+import card from '../../../components/card/card.module.css'
 import type { PickLabel } from '../../../components/labels/label-button.tsx'
 import { useShortcuts } from '../../../components/shortcuts/use-shortcuts.ts'
 import { formatDay } from '../../../components/time/format-time.ts'
@@ -32,10 +33,10 @@ export function HistoryList({ history, open, onToggle, onPickLabel }: HistoryLis
   const { entries = [], error, hasOlder, isLoading, loadOlder } = history
   const zone = useObservable(useServices().settings.timeZone)
   const rows = useMemo(() => toRows(entries, zone), [entries, zone])
-  const isNarrow = useMediaQuery('(max-width: 720px)')
+  const isNarrow = useMediaQuery('(max-width: 900px)')
   const { list, virtualizer, listProps, rowProps } = useWindowList({
     count: rows.length,
-    estimateSize: (index) => (rows[index]?.kind === 'day' ? 48 : isNarrow ? 72 : 33),
+    estimateSize: (index) => (rows[index]?.kind === 'day' ? 48 : isNarrow ? 93 : 33),
     getItemKey: (index) => rows[index]?.key ?? index,
     overscan: 15,
   })
@@ -55,7 +56,7 @@ export function HistoryList({ history, open, onToggle, onPickLabel }: HistoryLis
     virtualizer.scrollToIndex(index, { align: 'auto' })
     // A row outside the visible part is rendered only after the list has scrolled to it.
     requestAnimationFrame(() =>
-      list.current?.querySelector<HTMLElement>(`[data-index="${index}"] > *`)?.focus({ preventScroll: true }),
+      list.current?.querySelector<HTMLElement>(`[data-index="${index}"] button`)?.focus({ preventScroll: true }),
     )
   }
   useShortcuts([
@@ -65,7 +66,7 @@ export function HistoryList({ history, open, onToggle, onPickLabel }: HistoryLis
   return (
     <>
       {/* biome-ignore lint/a11y/useSemanticElements: the entries are positioned by the virtualizer, which needs plain elements */}
-      <div {...listProps} role="list" aria-label={t`History`} className={classes.list}>
+      <div {...listProps} role="list" aria-label={t`History`} className={`${classes.list} ${card.ground}`}>
         {items.map(({ index, key, start }) => {
           const row = rows[index]
           if (row === undefined) return null

@@ -34,7 +34,7 @@ export function SentPayload({ id, instance }: { readonly id: number; readonly in
     </pre>
   )
   return (
-    <section className={classes.payload} aria-label={t`What was sent`}>
+    <section aria-label={t`What was sent`}>
       <header className={classes.header}>
         <span>{t`What was sent, without secrets`}</span>
         <CopyButton text={() => text}>{t`Copy`}</CopyButton>

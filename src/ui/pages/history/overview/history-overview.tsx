@@ -10,7 +10,6 @@ import { useHistorySummary } from '../../../api/queries.ts'
 import { ShortTime } from '../../../components/time/times.tsx'
 import { type Chip, matchersOf } from '../../../filter/chip.ts'
 import { moreText } from '../../../i18n/terms.ts'
-import { useMediaQuery } from '../../../use-media-query.ts'
 import { HeatMap } from './heat-map.tsx'
 import classes from './history-overview.module.css'
 import { IntegrationTable } from './integration-table.tsx'
@@ -24,10 +23,9 @@ interface HistoryOverviewProps {
 
 export function HistoryOverview({ chips, receiver }: HistoryOverviewProps) {
   const { data } = useHistorySummary(matchersOf(chips), receiver)
-  const isNarrow = useMediaQuery('(max-width: 720px)')
   if (data === undefined || data.integrations.length + data.flapping.length === 0) return null
   return (
-    <details className={classes.overview} open={!isNarrow}>
+    <details className={classes.overview}>
       <summary>
         {isPartial(data) ? (
           <Trans>

@@ -1,0 +1,73 @@
+// Words an entry of the history for its line. The opened entry has the whole sentence. The functions are pure.
+
+import { t } from '@lingui/core/macro'
+import { causeText, historyText, reasonText } from '../../../../features/history/history-text.ts'
+import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
+import { pathOfKey } from '../../../../model/delivery-path.ts'
+import { targetLabel } from '../../../../model/integration-name.ts'
+import { compareAlerts, type LineLabel } from '../../../alerts/alert-comparison.ts'
+import { formatDuration } from '../../../components/time/format-time.ts'
+import { matchersOf, parseChips } from '../../../filter/chip.ts'
+import { labelOf } from '../../../filter/labels.ts'
+import { alertCountText } from '../../../i18n/terms.ts'
+import { lineMatchers } from '../../../silences/line-matchers.ts'
+
+/** The first pattern that matches the kind of an entry gives its word. */
+const events: readonly (readonly [RegExp, string])[] = [
+  [/failed|refused|unanswered|incomplete/, t`Failed`],
+  [/firing/, t`Fired`],
+  [/resolved/, t`Resolved`],
+  [/notification sent/, t`Notified`],
+  [/suppressed|unnecessary|left out|held|not sent/, t`Not sent`],
+  [/acknowledged/, t`Acknowledged`],
+  [/escalation/, t`Escalated`],
+  [/silence created/, t`Silenced`],
+  [/silence expired/, t`Unsilenced`],
+  [/alert expired/, t`Timed out`],
+  [/group/, t`Group`],
+  [/server|config/, t`Server`],
+  [/shift|override/, t`On call`],
+  [/tested|letter|queued|fallback/, t`Delivery`],
+]
+
+/** Returns the columns after the time. */
+export function eventLine(entry: WireHistoryEntry): Readonly<Record<'event' | 'name' | 'object' | 'detail', string>> {
+  const event = events.find(([pattern]) => pattern.test(entry.kind))?.[1] ?? t`Changed`
+  const { name, objects, tags } = subjectOf(entry)
+  const object = [
+    entry.alertCount > 1 && alertCountText(entry.alertCount),
+    [...new Set(objects.map(worded))].join(', '),
+  ]
+  const details = [...detailsOf(entry), entry.alertCount === 1 && worded(tags)]
+  return { event, name, object: object.filter(Boolean).join(': '), detail: details.filter(Boolean).join(' · ') }
+}
+
+function worded(labels: readonly LineLabel[]): string {
+  return labels.map((each) => (each.isNameOptional ? '' : each.name + (each.operator ?? '=')) + each.short).join(' · ')
+}
+
+function subjectOf({ alerts, annotations = {}, matchers, groupKey = '' }: WireHistoryEntry) {
+  if (alerts.length === 0) {
+    // The key of a group has its labels after the path of its route.
+    const texts = matchers ?? /^.*\}:(\{.*\})$/s.exec(pathOfKey(groupKey).group)?.slice(1) ?? []
+    const { name, object, tags } = lineMatchers(matchersOf(texts.flatMap(parseChips)))
+    return { name, objects: [[...object, ...tags]], tags: [] }
+  }
+  const described = alerts.map(({ labels }) => ({ labels, annotations }))
+  const rows = described.map(compareAlerts(described, { isPartial: true }).rowOf)
+  const name = [...new Set(alerts.map(({ labels }) => labelOf(labels, 'alertname')))].join(', ')
+  return { name, objects: rows.map(({ object }) => object), tags: rows[0]?.tags ?? [] }
+}
+
+function detailsOf(entry: WireHistoryEntry): readonly (string | undefined)[] {
+  const { kind, receiver = '', reason = '', error, startsAt = '', endsAt = '', by = [], byNames = by } = entry
+  const duration = formatDuration(Date.parse(endsAt) - Date.parse(startsAt))
+  if (kind === 'alert firing') return [entry.alerts[0]?.labels.severity]
+  if (kind === 'alert resolved' && startsAt && !entry.hasArrivedEnded) return [t`after ${duration}`]
+  if ((kind === 'silence created' && !entry.replaces) || kind === 'alert acknowledged')
+    return [endsAt && t`until ${endsAt}`, [entry.createdBy, entry.comment].filter(Boolean).join(': ')]
+  if (kind === 'alerts suppressed') return [receiver, causeText(reason, byNames.join(', '))]
+  if (receiver && kind.endsWith('failed')) return [receiver, error?.replace(/^(?:Post "<redacted>":|unexpected) /, '')]
+  const isPlain = kind === 'notification sent' && !(error || by[0] || entry.fallbackFor || entry.escalatedFrom)
+  return isPlain ? [targetLabel(receiver, entry.integration), reasonText(reason)] : [historyText(entry)]
+}

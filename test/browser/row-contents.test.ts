@@ -89,3 +89,12 @@ test("a silence's line shows an absent label as an empty value", async () => {
   await using opened = await fixture.open('/silences')
   await expect.poll(() => opened.page.getByRole('main').textContent()).toContain('state="", running')
 })
+
+test('Cancel stays one word beside a long submit button', async () => {
+  await using opened = await fixture.open('/silences/new?filter={team="orders"}', {
+    viewport: { width: 1024, height: 900 },
+  })
+  const { page } = opened
+  await page.locator('[type=submit]').evaluate((button) => button.append(' from tomorrow until next Monday'))
+  expect((await boxOf(page.getByRole('button', { name: 'Cancel' }))).height).toBe(32)
+})

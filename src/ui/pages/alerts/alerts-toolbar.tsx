@@ -82,7 +82,7 @@ export const AlertsToolbar = memo(function AlertsToolbar({ control, model, filte
         search={{ text: view.search, onChange: (search) => change({ search, open: [] }) }}
       >
         {view.receiver !== '' && (
-          <Button variant="text" aria-label={t`Show all receivers`} onClick={() => change({ receiver: '', open: [] })}>
+          <Button variant="text" title={t`Show all receivers`} onClick={() => change({ receiver: '', open: [] })}>
             {t`Receiver`}: {view.receiver.replace(/\\(?=\W)/g, '')} ×
           </Button>
         )}

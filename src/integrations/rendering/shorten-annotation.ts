@@ -28,8 +28,11 @@ const indivisible = new RegExp(
   'gi',
 )
 
-/** How far after the cut the end of such a part is searched. A longer link is dropped. */
+/** How far from the cut such a part may begin or end. A longer link is dropped. */
 const maxPartLength = 8000
+
+/** The markup of a text with more signs is not closed, because reading them all would block the event loop. */
+const maxMarkupSigns = 300
 
 /** The share of the length that the last lines may take. A stack trace often ends with the error, or with a link. */
 const tailShare = 1 / 3
@@ -58,7 +61,9 @@ export function shortenAnnotation(text: string, shortening: Shortening): string 
 
 function safeEnd(text: string, { length, keepsLinks }: Shortening): number {
   const cut = length - 1
-  for (const { 0: part, index: start } of text.slice(0, cut + maxPartLength).matchAll(indivisible)) {
+  const from = Math.max(0, cut - maxPartLength, text.lastIndexOf('\n', cut))
+  for (const { 0: part, index } of text.slice(from, cut + maxPartLength).matchAll(indivisible)) {
+    const start = from + index
     if (start >= cut) break
     const end = start + part.length
     if (end > cut) return keepsLinks && part.includes('://') && end < cut + maxPartLength ? end : start
@@ -69,7 +74,9 @@ function safeEnd(text: string, { length, keepsLinks }: Shortening): number {
 /** Returns what closes the code and the HTML elements that are open at the end of a text, the innermost first. */
 function closersOf(text: string): readonly string[] {
   const closers: string[] = []
+  let signs = 0
   for (const [token, tag] of text.matchAll(/\\.|```|`|<(\/?(?:[abisu]|pre|code|strong|em|blockquote))(?=[ >])/g)) {
+    if (++signs > maxMarkupSigns) return []
     const closer = tag === undefined ? token : `</${tag.replace('/', '')}>`
     const innermost = closers.at(-1)
     if (closer === innermost && (tag === undefined || tag.startsWith('/'))) closers.pop()

@@ -88,11 +88,16 @@ export function outcomeCells(outcome: Outcome, file: string | undefined): Outcom
 
 /** Says why the history knows nothing about a time. */
 export function gapSentence({ cause, from = '', to }: WireGap): string {
-  // Times are shown without seconds, so both ends of a short gap would look the same.
-  if (cause === 'stopped' && Date.parse(to) - Date.parse(from) < minute) return t`The server was restarted at ${to}.`
   if (cause === 'stopped') return t`The server was not running from ${from} to ${to}.`
   if (cause === 'dropped') return t`The history lacks entries from before ${to}.`
   return t`The server ended without a shutdown, and started again at ${to}.`
+}
+
+/** Like `gapSentence`, for times that are shown without seconds. Both ends of a short gap would look the same. */
+export function briefGapSentence(gap: WireGap): string {
+  const { cause, from = '', to } = gap
+  const isShort = cause === 'stopped' && Date.parse(to) - Date.parse(from) < minute
+  return isShort ? t`The server was restarted at ${to}.` : gapSentence(gap)
 }
 
 function nextText({ next }: Outcome): string {

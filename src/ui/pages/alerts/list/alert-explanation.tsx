@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
-import { gapSentence } from '../../../../features/explain/outcome-text.ts'
+import { briefGapSentence } from '../../../../features/explain/outcome-text.ts'
 import type { WireExplanation, WireOutcome } from '../../../../features/explain/schema.ts'
 import { historyText } from '../../../../features/history/history-text.ts'
 import { useExplanation } from '../../../api/queries.ts'
@@ -27,7 +27,7 @@ export function AlertExplanation({ fingerprint }: { readonly fingerprint: string
       {data && assumes === undefined && outcomes.length > 0 && <OutcomeTable explanation={data} />}
       {gaps.map((gap) => (
         <p key={gap.to}>
-          <TextWithTimes text={gapSentence(gap)} />
+          <TextWithTimes text={briefGapSentence(gap)} />
         </p>
       ))}
       {flapping !== undefined && (

@@ -17,7 +17,6 @@ import { Handovers } from '../flush/handovers.ts'
 import { alertsInGroupOf, recheckAlerts } from '../flush/recheck-alerts.ts'
 import { RetiredPaths } from '../flush/retired-paths.ts'
 import type { Generation } from '../generation/generation.ts'
-import { LastNotification } from '../notification-log/last-notification.ts'
 import { RotaStore } from '../rotas/rota-store.ts'
 import { matchRoutes } from '../routing/route.ts'
 import { EndedSilences } from '../silences/ended-silences.ts'
@@ -127,6 +126,6 @@ function createUnconfirmed(options: ServiceOptions, { loaded, onAlertsChanged }:
   const { alerts, bus, clock, notificationLog, scheduler, startAt, startedAt, storage } = options
   const sources = { alerts, bus, clock, notificationLog, scheduler, startAt, startedAt, storage }
   const unconfirmed = new UnconfirmedAlerts({ ...sources, current: loaded, onChange: onAlertsChanged })
-  notificationLog.onMerge((entry) => unconfirmed.peerNotified(new LastNotification(entry)))
+  notificationLog.onMerge((entry) => unconfirmed.peerNotified(entry))
   return unconfirmed
 }

@@ -13,7 +13,7 @@ import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Group } from '../dispatch/group.ts'
 import type { Generation } from '../generation/generation.ts'
-import type { LastNotification } from '../notification-log/last-notification.ts'
+import { LastNotification, type LoggedFields } from '../notification-log/last-notification.ts'
 import { RejectedPosts } from './rejected-posts.ts'
 import { type GracePeriodOptions, StartupGracePeriod } from './startup-grace-period.ts'
 
@@ -98,7 +98,8 @@ export class UnconfirmedAlerts {
   }
 
   /** Call this for each entry of the notification log that arrives from a peer. */
-  peerNotified(last: LastNotification): void {
+  peerNotified(entry: LoggedFields): void {
+    const last = new LastNotification(entry)
     const groups = (): readonly Group[] => this.#options.current()?.dispatcher.groupsWithKey(last.path.group) ?? []
     this.#gracePeriod?.peerNotified(() => last.hasFiringBesides(groups().flatMap(({ alerts }) => [...alerts])))
   }

@@ -9,7 +9,7 @@ route:
     - { after: 25m, receiver: lead }
   routes:
     # Always fires, so it must not escalate.
-    - { receiver: watchdog, matchers: [alertname="Watchdog"], repeat_interval: 5m, escalate: [] }
+    - { receiver: watchdog, matchers: [alertname="Watchdog"], repeat_interval: 4m, escalate: [] }
 
 receivers:
   - name: primary

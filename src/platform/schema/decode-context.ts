@@ -53,6 +53,8 @@ export interface FileReference extends Located {
   readonly path: string
   /** True if messages hide the value, because it may be a secret that was written in place of its file. */
   readonly isMasked: boolean
+  /** Only for a path that starts at the working directory: the folder of the file in which it is written. */
+  readonly configFolder?: string
 }
 
 export class DecodeContext {

@@ -1,6 +1,6 @@
 // Warnings about configurations that load, but do not do what their author expects.
 
-import { readFileSync } from 'node:fs'
+import { mkdirSync, readFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { ManualClock } from '../../../../test/support/manual-clock.ts'
 import { type ScratchDirectory, scratchDirectory } from '../../../../test/support/scratch-directory.ts'
@@ -103,8 +103,8 @@ receivers:
   ],
   [
     'a file that does not exist',
-    'receivers: [{name: a, webhook_configs: [{url_file: ./nowhere}]}]\nroute: {receiver: a}\n',
-    '1:52: cannot read the file ./nowhere: there is no such file. Notifications that need it will fail. Check the path and its permissions.',
+    'receivers: [{name: a, webhook_configs: [{url_file: /nowhere}]}]\nroute: {receiver: a}\n',
+    '1:52: cannot read the file /nowhere: there is no such file. Notifications that need it will fail. Check the path and its permissions.',
   ],
   [
     'a file whose name may be a secret',
@@ -459,6 +459,65 @@ describe('mistakes that would show only at night', () => {
     const { warnings } = await loadConfig(await scratch.write('am.yml', text), options)
     return warnings.map(({ severity, message, hint }) => `${severity}: ${message}. ${hint}`)
   }
+
+  test.each([
+    ['matchers: [namespace=~"shop-*"]', 'namespace=~"shop-.*"'],
+    ['matchers: [job!~"node_*|db-*"]', 'job!~"node_.*|db-.*"'],
+    ['match_re: {namespace: shop-*}', 'namespace=~"shop-.*"'],
+  ])('a wildcard of the shell in %s', async (route, meant) => {
+    expect(await hintsOf(`${base}  routes: [{${route}}]`)).toContainEqual(expect.stringContaining(`write ${meant}.`))
+  })
+
+  test.each(['shop-.*', '[a-z_-]*', 'a[_*]', '[[:alpha:]_*]', 'a-\\\\*', '\\\\Qa-*\\\\E', '(a-)*', 'ab*'])(
+    'no hint for the pattern %s',
+    async (pattern) => {
+      expect(await hintsOf(`${base}  routes: [{matchers: ['a=~"${pattern}"']}]`)).toEqual([])
+    },
+  )
+
+  const night = "times: [{start_time: '00:00', end_time: '07:00'}]"
+  test.each([
+    ['Asia/Tokyo', night, 1],
+    ['Europe/London', night, 1],
+    ['Asia/Tokyo', 'weekdays: [sunday]}, {weekdays: [saturday]', 1],
+    ['Asia/Tokyo', `${night}, location: UTC`, 0],
+    ['Asia/Tokyo', "times: [{start_time: '00:00', end_time: '24:00'}]", 0],
+    ['Etc/UTC', night, 0],
+    ['null', night, 0],
+  ])('the time zone %s and the interval {%s} get %s hints', async (zone, interval, count) => {
+    const text = `${base}global: {time_zone: ${zone}}\ntime_intervals: [{name: n, time_intervals: [{${interval}}]}]`
+    const hint = expect.stringMatching(`^hint: .*"n" is in UTC.* Add location: ${zone} `)
+    expect(await hintsOf(text)).toEqual(Array(count).fill(hint))
+  })
+
+  test.each([
+    ['severity=error', 'severity=critical', 1],
+    ['severity=~info|warning', 'severity=~error|critical', 1],
+    ['severity=critical', 'severity=error', 0],
+    ['severity=page', 'severity=critical', 0],
+    ['severity=~info|critical', 'severity=warning', 0],
+    ['severity=maintenance', 'severity=critical', 0],
+    ['severity=info, alertname=Maintenance', 'severity=critical', 0],
+    ['severity=warning', 'severity=critical, alertname=TargetDown', 0],
+    ['severity!=critical', 'severity=critical', 0],
+  ])('%s inhibits %s: %s hints', async (source, target, count) => {
+    const text = `${base}inhibit_rules: [{source_matchers: [${source}], target_matchers: [${target}], equal: [instance]}]`
+    expect(await hintsOf(text)).toEqual(Array(count).fill(expect.stringMatching(/^hint: .* Swap the source/)))
+  })
+
+  test.each([
+    ['hush', 'warning', 'exists beside the configuration'],
+    ['hushed/password', 'hint', 'exists beside the configuration'],
+    ['hush-hush', 'warning', 'is not beside the configuration'],
+  ])('the password file %s is not in the working directory', async (path, severity, place) => {
+    mkdirSync(`${scratch.path}/hushed`, { recursive: true })
+    for (const name of ['hush', 'hushed/password']) await scratch.write(name, 'secret')
+    const found = await hintsOf(`${base}global: {smtp_auth_password_file: ${path}}`)
+    expect(found).toEqual([expect.stringMatching(`^${severity}: cannot read the file: .* ${place}`)])
+    expect(found[0]).toContain(`working directory (${process.cwd()})`)
+    expect(found[0]).not.toContain('hush')
+  })
+
   const linked = (text: string): string => text.replace('name: a', '$&\n  acknowledge_links: true')
 
   test("one's own template without the acknowledge link gets the line that mends it", async () => {

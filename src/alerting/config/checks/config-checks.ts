@@ -7,9 +7,10 @@ import { checkCommonValues } from './common-values.ts'
 import type { CheckedConfig, ConfigCheck } from './config-check.ts'
 import { checkEscalatedHeartbeats, checkEscalations, checkMembersAsSteps } from './escalations.ts'
 import { checkFallbacks } from './fallbacks.ts'
-import { checkFiles, checkTemplatePatterns } from './files.ts'
+import { checkFiles, checkSkippedFiles, checkTemplatePatterns } from './files.ts'
 import { checkCopies, checkHeaderTemplates } from './headers.ts'
-import { checkInhibitRules } from './inhibit-rules.ts'
+import { checkInhibitRules, checkSwappedSeverities } from './inhibit-rules.ts'
+import { checkIntervalZones } from './interval-zones.ts'
 import { checkEqualIntervals, checkMissedPeriods, checkRepeatIntervals, checkTimeIntervals } from './intervals.ts'
 import { checkJsonBodies } from './json-bodies.ts'
 import { checkLabelNames } from './label-names.ts'
@@ -64,6 +65,9 @@ const hintChecks: readonly ConfigCheck[] = [
   checkMissedPeriods,
   checkEqualIntervals,
   checkMissingDots,
+  checkSkippedFiles,
+  checkIntervalZones,
+  checkSwappedSeverities,
 ]
 
 /** The time of these grows much faster than the number of matchers. For bounded parts, only check-config runs them. */

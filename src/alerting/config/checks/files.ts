@@ -2,36 +2,82 @@
 // without this check the mistake would become known with the first alert.
 
 import { constants } from 'node:fs'
-import { access } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { access, realpath } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import type { FileReference } from '../../../platform/schema/decode-context.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import { glob } from '../glob.ts'
 import type { CheckedConfig } from './config-check.ts'
 
-export async function* checkFiles({ context, isForStart }: CheckedConfig): AsyncGenerator<Finding> {
-  for (const { range, path, isMasked } of context.files) {
-    if (!isForStart && (await whyUnreadable(dirname(path))) !== undefined) continue
-    const reason = await whyUnreadable(path)
-    if (reason === undefined) continue
-    const hidden = isMasked
-      ? ' The value is hidden, because it may be the secret itself: begin a path with ./ or / to see it.'
-      : ''
+const missing = 'there is no such file'
+const denied = 'permission denied'
+
+/** Finds unreadable files. `check-config` skips folders that it cannot open, because it may run on another machine. */
+export async function* checkFiles(checked: CheckedConfig): AsyncGenerator<Finding> {
+  for (const file of checked.context.files) {
+    const reason = await whyUnreadable(file.path)
+    if (reason !== undefined && !(await isSkipped(file, checked))) yield await describeUnreadable(file, reason)
+  }
+}
+
+/** Yields hints for the files that `checkFiles` skips, if they seem to belong to this machine. */
+export async function* checkSkippedFiles(checked: CheckedConfig): AsyncGenerator<Finding> {
+  for (const file of checked.context.files) {
+    if (!(await isSkipped(file, checked))) continue
+    const reason = await whyUnreadable(file.path)
+    if (reason === missing && (await isBesideConfig(file))) yield await describeUnreadable(file, reason)
+    if (reason !== denied) continue
     yield {
-      range,
-      message: `cannot read the file${isMasked ? '' : ` ${path}`}: ${reason}`,
-      hint: `Notifications that need it will fail. Check the path and its permissions.${hidden}`,
+      range: file.range,
+      message: `this user cannot check ${nameOf(file)}: ${denied} for its folder`,
+      hint: 'To check it, run this command as the user that runs Tocsin.',
     }
   }
 }
 
-async function whyUnreadable(path: string): Promise<string | undefined> {
+async function isSkipped({ path }: FileReference, { isForStart }: CheckedConfig): Promise<boolean> {
+  return !isForStart && (await whyUnreadable(dirname(path), constants.R_OK | constants.X_OK)) !== undefined
+}
+
+async function describeUnreadable(file: FileReference, reason: string): Promise<Finding> {
+  const hidden = file.isMasked
+    ? ' The value is hidden, because it may be the secret itself: begin a path with ./ or / to see it.'
+    : ''
+  return {
+    range: file.range,
+    message: `cannot read ${nameOf(file)}: ${reason}`,
+    hint: `Notifications that need it will fail. ${await adviceFor(file, reason)}${hidden}`,
+  }
+}
+
+async function adviceFor(file: FileReference, reason: string): Promise<string> {
+  if (file.configFolder === undefined || reason !== missing) return 'Check the path and its permissions.'
+  // The working directory may have been deleted since the start, which must not fail a reload.
+  const [start, folder] = await Promise.all(
+    ['.', file.configFolder].map((path) => realpath(path).catch(() => 'deleted')),
+  )
+  const rule = `This path starts at the working directory (${start}), as in Alertmanager.`
+  return (await isBesideConfig(file))
+    ? `${rule} The file exists beside the configuration, so write an absolute path that begins with ${folder}.`
+    : `${rule} The file is not beside the configuration either.`
+}
+
+async function isBesideConfig({ path, configFolder }: FileReference): Promise<boolean> {
+  return configFolder !== undefined && (await whyUnreadable(join(configFolder, path), constants.F_OK)) === undefined
+}
+
+function nameOf({ path, isMasked }: FileReference): string {
+  return isMasked ? 'the file' : `the file ${path}`
+}
+
+async function whyUnreadable(path: string, mode = constants.R_OK): Promise<string | undefined> {
   try {
-    await access(path, constants.R_OK)
+    await access(path, mode)
     return undefined
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
-    if (code === 'ENOENT') return 'there is no such file'
-    return code === 'EACCES' ? 'permission denied' : String(code)
+    if (code === 'ENOENT') return missing
+    return code === 'EACCES' ? denied : String(code)
   }
 }
 

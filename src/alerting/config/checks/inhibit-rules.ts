@@ -1,6 +1,8 @@
-// Finds inhibition rules that cannot inhibit any alert.
+// Finds inhibition rules that cannot inhibit any alert, or whose source and target seem to be swapped.
 
+import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { contradictoryLabel, imply, onlyValuesOf } from '../../../model/matchers/matcher-sets.ts'
+import { levelOf, rankOfValue } from '../../../model/severity.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import type { InhibitRuleConfig } from '../../inhibition/rule-schema.ts'
 import type { CheckedConfig } from './config-check.ts'
@@ -56,4 +58,26 @@ function haveNoCommonValue(label: string, { sourceMatchers, targetMatchers }: In
   const ofSource = onlyValuesOf(label, sourceMatchers)
   const ofTarget = onlyValuesOf(label, targetMatchers)
   return ofSource !== undefined && ofTarget !== undefined && !ofSource.some((value) => ofTarget.includes(value))
+}
+
+/** Finds a rule by which `error` inhibits `critical`. Its findings are hints, because a team may have its own order. */
+export function* checkSwappedSeverities({ decoded, context }: CheckedConfig): Generator<Finding> {
+  for (const rule of decoded.inhibitRules) {
+    const sources = severitiesOf(rule.sourceMatchers)
+    const targets = severitiesOf(rule.targetMatchers)
+    if (sources.length === 0 || targets.length === 0 || whyIneffective(rule) !== undefined) continue
+    if (Math.min(...sources.map(rankOfValue)) <= Math.max(...targets.map(rankOfValue))) continue
+    yield {
+      range: context.positionOf(rule, 'source_matchers').range,
+      message: `this rule lets the severity ${sources.join(' or ')} inhibit ${targets.join(' and ')}, which is usually more severe`,
+      hint: 'While a source alert fires, no one is notified of the target alerts. Swap the source and the target.',
+    }
+  }
+}
+
+/** Empty if a value is unknown or another label is matched, since a `Maintenance` alert may inhibit anything. */
+function severitiesOf(matchers: readonly Matcher[]): readonly string[] {
+  const values = onlyValuesOf('severity', matchers) ?? []
+  const areKnown = values.every((value) => levelOf(rankOfValue(value)) !== 'other')
+  return areKnown && matchers.every(({ name }) => name === 'severity') ? values : []
 }

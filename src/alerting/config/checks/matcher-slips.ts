@@ -29,7 +29,8 @@ function findSlip(matcher: Matcher): Omit<Finding, 'range'> | undefined {
       hint: 'Remove the curly quotes, or use straight ones.',
     }
   }
-  if (type.endsWith('~') || !/[*|]/.test(value)) return undefined
+  if (type.endsWith('~')) return findShellWildcard(matcher)
+  if (!/[*|]/.test(value)) return undefined
   // In a shell, `*` alone stands for any text.
   const pattern = value.includes('.*') ? value : quoteRegexp(value).replaceAll('\\*', '.*').replaceAll('\\|', '|')
   const meant = tryMatcher(type === '=' ? '=~' : '!~', name, pattern)
@@ -37,6 +38,22 @@ function findSlip(matcher: Matcher): Omit<Finding, 'range'> | undefined {
     meant && {
       message: `the matcher ${matcher} compares with exactly this text`,
       hint: `For a pattern, write ${meant}.`,
+    }
+  )
+}
+
+/** Captures a `-` or `_` before `*`. The other alternatives skip quoted text, escapes and classes such as `[_*]`. */
+const repeatedSeparator = /\\Q.*?(?:\\E|$)|\\[^-_]|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]|([-_])\*/gs
+
+/** `shop-*` matches `shop` and `shop--`, but not `shop-prod`. */
+function findShellWildcard(matcher: Matcher): Omit<Finding, 'range'> | undefined {
+  const { type, name, value } = matcher
+  const pattern = value.replace(repeatedSeparator, (text, separator?: string) => (separator ? `${separator}.*` : text))
+  const meant = pattern === value ? undefined : tryMatcher(type, name, pattern)
+  return (
+    meant && {
+      message: `in the matcher ${matcher}, * only repeats the character before it`,
+      hint: `To match any text there, write ${meant}.`,
     }
   )
 }

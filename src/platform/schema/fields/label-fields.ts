@@ -2,6 +2,7 @@
 
 import { compareMatchers, formatMatchers, Matcher } from '../../../model/matchers/matcher.ts'
 import { isValidLabelName, type MatcherWarning, parseMatchers } from '../../../model/matchers/matcher-parser.ts'
+import { tryMatcher } from '../../../model/matchers/matcher-sets.ts'
 import type { Regexp } from '../../../model/matchers/regexp.ts'
 import { readTypedMatchers } from '../../../model/matchers/typed-matchers.ts'
 import type { DecodeContext } from '../decode-context.ts'
@@ -63,6 +64,13 @@ export const matchRegexpMap: Field<ReadonlyMap<string, Regexp | undefined>> = ((
           'Add it, or remove the label.',
         )
       }
+      context.matchers.push({
+        range: node.range,
+        // Only check-config reads these, so a reload does not compile the expressions twice.
+        get parsed() {
+          return [...entries].flatMap(([name, value]) => tryMatcher('=~', name, value?.source ?? '') ?? [])
+        },
+      })
       return entries
     },
     encode: (entries: ReadonlyMap<string, Regexp | undefined>) => ({

@@ -76,20 +76,22 @@ export const relativePath: Field<string> = {
 }
 
 /** A path. A relative path is resolved against the folder of the configuration file. '' when absent. */
-export const filePath: Field<string> = recordingFile(relativePath)
+export const filePath: Field<string> = recordingFile('configuration')
 
 /** A path. A relative path is resolved against the working directory, as in Alertmanager. '' when absent. */
-export const workingDirectoryPath: Field<string> = recordingFile({ ...text, shape: { type: 'text', format: 'file' } })
+export const workingDirectoryPath: Field<string> = recordingFile('working directory')
 
-/** Makes a field add its path to `context.files`. A later check finds out whether the file can be read. */
-function recordingFile(field: Field<string>): Field<string> {
+/** Returns a field that adds its path to `context.files`. A later check finds out whether the file can be read. */
+function recordingFile(base: 'configuration' | 'working directory'): Field<string> {
   return {
-    ...field,
+    ...relativePath,
     decode(node, context) {
       const isMasked = node.kind === 'scalar' && !looksLikePath(node.text)
       if (isMasked) context.diagnostics.mask(node)
-      const path = field.decode(node, context)
-      if (path !== '') context.files.push({ range: node.range, path, isMasked })
+      const path = (base === 'configuration' ? relativePath : text).decode(node, context)
+      const usesWorkingDirectory = base === 'working directory' && !path.startsWith('/')
+      const folder = usesWorkingDirectory && { configFolder: context.resolvePath('.', node) }
+      if (path !== '') context.files.push({ range: node.range, path, isMasked, ...folder })
       return path
     },
   }

@@ -157,8 +157,8 @@ export function parseOptions(argv: readonly string[], environment: Environment =
   }
 }
 
-/** Returns the text that --help prints. */
-export function serverUsage(): string {
+/** Returns the text that `tocsin serve --help` prints. */
+function serverUsage(): string {
   return `usage: tocsin [serve] [<flags>]\n\nGroups, silences and inhibits alerts, and notifies receivers.\nFor other commands, see: tocsin help.\n\nFlags:\n${describeFlags(serverFlags)}`
 }
 

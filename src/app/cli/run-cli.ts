@@ -13,7 +13,7 @@ import { completionOutput } from './completion.ts'
 import { readFlagFiles } from './flag-files.ts'
 import { painter } from './output/terminal.ts'
 import { sharedFlags } from './shared-flags.ts'
-import { commandUsage, programUsage } from './usage.ts'
+import { commandUsage, overviewUsage, programUsage } from './usage.ts'
 
 export type { CliIo } from './command.ts'
 
@@ -47,6 +47,10 @@ async function dispatch(argv: readonly string[], program: Program, io: CliIo): P
   const completion = completionOutput(argv, { program, commands: commandTree })
   if (completion !== undefined) {
     io.stdout(completion)
+    return 0
+  }
+  if (program === 'tocsin' && ['--help', '-h'].includes(argv.join(' '))) {
+    io.stdout(`${overviewUsage(commandTree)}\n`)
     return 0
   }
   if (program === 'tocsin' && isForServer(word)) return serve(word === 'serve' ? rest : argv, io)

@@ -2,6 +2,7 @@
 
 import type { FlagTable } from '../../platform/command-line/command-line.ts'
 import { describeFlags, twoColumns } from '../../platform/command-line/usage.ts'
+import { serverFlags } from '../options/flag-table.ts'
 import type { Command } from './command.ts'
 import { sharedFlags } from './shared-flags.ts'
 
@@ -41,7 +42,9 @@ export function commandUsage({ path, command }: NamedCommand, program: string): 
 /** Returns the help of the program: all commands, and the flags that they share. */
 export function programUsage(commands: readonly Command[], program: 'tocsin' | 'amtool'): string {
   return [
-    program === 'amtool' ? 'usage: amtool <command> [<flags>]' : serverOrCommand,
+    program === 'amtool'
+      ? 'usage: amtool <command> [<flags>]'
+      : `${serverOrCommand} \`tocsin --help\` shows the flags of the server.`,
     `Commands:\n${commandRows(commands)}`,
     `\`${program} help <command>\` shows the flags of a command. The words query and show can be omitted.`,
     ...flagSections({}),
@@ -51,7 +54,17 @@ export function programUsage(commands: readonly Command[], program: 'tocsin' | '
 const serverOrCommand = `usage: tocsin [serve] [<flags>]
        tocsin <command> [<flags>]
 
-Without a command, runs the server. \`tocsin --help\` shows the flags of the server.`
+Without a command, runs the server.`
+
+/** Returns the text of `tocsin --help`: the top-level commands, and then the flags of the server. */
+export function overviewUsage(commands: readonly Command[]): string {
+  return [
+    serverOrCommand,
+    `Commands:\n${twoColumns(commands.map(({ name, summary }) => [name, summary]))}`,
+    '`tocsin help <command>` shows the details of a command.',
+    `Flags of the server:\n${describeFlags(serverFlags)}`,
+  ].join('\n\n')
+}
 
 function commandRows(commands: readonly Command[], parent?: string): string {
   return twoColumns(listCommands(commands, parent).map(({ path, command }) => [path, command.summary]))

@@ -13,7 +13,9 @@ const maxLeftWidth = 30
 export function describeFlags(flags: FlagTable): string {
   const rows = Object.entries(flags)
     .filter(([, flag]) => flag.hidden !== true)
-    .map(([name, flag]) => [describeFlag(name, flag), flag.help] as const)
+    .map(
+      ([name, flag]) => [describeFlag(name, flag), flag.noEffect ? `No effect: ${flag.noEffect}.` : flag.help] as const,
+    )
   return twoColumns(rows)
 }
 

@@ -5,12 +5,13 @@
 #   http://localhost:8025   Mailpit, the mailbox. A mail is escalated after 30 s; its button Acknowledge stops the next step
 #   http://localhost:5001   the last notification of the webhook; `docker compose logs -f webhook` shows all of them
 #
-# `docker compose --profile ha up` starts two more Tocsins, at ports 9095 and 9096. The three notify as one: stop any of them.
+# `docker compose --profile ha up` starts two more replicas, at ports 9095 and 9096. The three notify as one: stop any of them.
 #
 # With a Valkey as the engine of their cluster: `TOCSIN_ENGINE=redis://valkey:6379 docker compose --profile ha-engine up`.
 #
 # If a port is in use, choose another one: `TOCSIN_PORT=9193 docker compose up`; also PROMETHEUS_PORT, MAILPIT_PORT, WEBHOOK_PORT.
 # The ports are open on this machine only. The configuration is in config/demo/; `npm run demo` runs it without Docker.
+# To run your own configuration in a container, follow docs/guides/install.md.
 
 x-restricted: &restricted
   cap_drop: [ALL]
@@ -30,7 +31,7 @@ x-tocsin: &tocsin
     # For the button Test on the Status page.
     - --receiver-test.allow=webhook
     - --receiver-test.allow=mailpit
-    # The name of all Tocsins. It is that of this container alone without the profile `ha`.
+    # The name of all replicas. It is that of this container alone without the profile `ha`.
     - --cluster.peer=tocsins:9094
     - --cluster.engine=${TOCSIN_ENGINE:-}
   networks: { default: { aliases: [tocsins] } }
@@ -39,9 +40,13 @@ x-tocsin: &tocsin
 
 services:
   # The containers run as other users than the owner of the clone, whose umask may hide config/demo from them. `z` does the same for SELinux.
+  # Only the folder and the demo's own files become readable for everyone. A file that you add, such as a password, keeps its mode.
   permissions:
     image: node:26.13.1-bookworm-slim
-    command: [find, /demo, '!', -perm, -o=r, -exec, chmod, a+rX, '{}', +]
+    command: >-
+      find /demo -regextype egrep
+      -regex '/demo(/(alertmanager|prometheus|rules|kubernetes-rules|views)[.]yml|/webhook-receiver[.]mjs)?'
+      ! -perm -o=r -exec chmod a+rX {} +
     volumes: ['./config/demo:/demo:z']
     cap_drop: [ALL]
     cap_add: [DAC_OVERRIDE, FOWNER]

@@ -4,6 +4,7 @@
 import { chmodSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { parse } from 'yaml'
 import { run } from '../support/processes/child-process.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { layoutChecks } from './demo-checks.ts'
@@ -45,4 +46,14 @@ test.each([
   const container = ['unshare', '--net', '--pid', '--fork', '--mount-proc', 'sh', '-c', script, `${project}/bin/tocsin`]
   const command = [process.execPath, ...check.map((word) => word.replace(/^\/app/, project))]
   expect((await run([...container, ...command], { cwd: scratch.path })).stdout).toBe('0\n1\n')
+})
+
+test("the demo makes its own files readable, but not a user's", async () => {
+  await using scratch = await scratchDirectory()
+  const { command } = parse(readFileSync(join(project, 'docker-compose.yml'), 'utf8')).services.permissions
+  const script = `umask 077; cp -R "$0/config/demo" demo; mkdir demo/own; touch demo/password demo/secrets.yml demo/own/rules.yml
+    ${[command].flat().join(' ').replaceAll('/demo', 'demo')}
+    find demo ! -perm -o=r | sort`
+  const { stdout } = await run(['sh', '-ec', script, project], { cwd: scratch.path })
+  expect(stdout).toBe('demo/own\ndemo/own/rules.yml\ndemo/password\ndemo/secrets.yml\n')
 })

@@ -5,6 +5,13 @@
 #
 # The pods share silences, and send each notification once. Prometheus has to send its alerts to all of them: see prometheus.yaml. With
 # `replicas: 1`, everything works as well, except while that pod is down.
+#
+# Tocsin does not reload by itself when the ConfigMap changes. After an edit, apply this file again, wait two minutes for Kubernetes to
+# update the mounted copy, and reload each pod:
+#
+#   for pod in tocsin-0 tocsin-1 tocsin-2; do kubectl exec -n monitoring $pod -- sh -c 'kill -HUP 1'; done
+#
+# `kubectl logs -n monitoring tocsin-0` shows the result. If the new configuration is invalid, the pods keep the previous one.
 
 apiVersion: v1
 kind: ConfigMap
@@ -110,7 +117,8 @@ spec:
             httpGet: { path: /-/ready, port: http }
             periodSeconds: 5
           resources:
-            requests: { cpu: 50m, memory: 128Mi }
+            # Enough for the peak of an ordinary day with 1,000 alerts: see docs/performance.md.
+            requests: { cpu: 50m, memory: 256Mi }
             limits: { memory: 512Mi }
           securityContext:
             readOnlyRootFilesystem: true

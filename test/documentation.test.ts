@@ -36,7 +36,7 @@ const silent: CliIo = {
 }
 /** Loads a configuration as `check-config` does. Throws an error if it is invalid. */
 async function warningsOf(text: string, file: string): Promise<readonly string[]> {
-  const options = { mode: 'fallback', clock: new ManualClock(), purpose: 'check' } as const
+  const options = { mode: 'fallback', clock: new ManualClock(), purpose: 'check', hasHints: true } as const
   return (await loadConfigText(text, file, options)).warnings.map(summarizeProblem)
 }
 
@@ -69,7 +69,8 @@ describe.each(documents)('%s', (path) => {
       if (npm !== undefined) expect(npmCommands, line).toContain(npm)
       const file = /\bnode ((?:src|test|config|scripts|\.ci)\/\S+)/.exec(line)?.[1]
       if (file !== undefined) expect(existsSync(join(project, file)), line).toBe(true)
-      const ours = /(?:^|\s)tocsin (?!tocsin)([a-z][a-z-]*)/.exec(line)?.[1]
+      // After `docker compose exec`, the word is the name of the service.
+      const ours = /(?:^|[\s'])(?<!exec )tocsin (?!tocsin)([a-z][a-z-]*)/.exec(line)?.[1]
       if (ours !== undefined) expect(await runCli(['help', ours], silent), line).toBe(0)
     }
   })
@@ -83,10 +84,10 @@ describe.each(documents)('%s', (path) => {
   })
 })
 
-test('the changelog says of each release whether the previous one can read its data', () => {
-  const openings = read('CHANGELOG.md').match(/(?<=^## \d.*\n\n).*/gm) ?? []
-  expect(openings.length).toBeGreaterThan(5)
-  expect(openings.filter((line) => !/^Version \S+ can(?:not)? read the data/.test(line))).toEqual([])
+test('each release in the changelog begins with its gains, and says whether the previous one can read its data', () => {
+  const [, ...releases] = read('CHANGELOG.md').split(/^## .*\n\n/m)
+  expect(releases.length).toBeGreaterThan(5)
+  for (const release of releases) expect(release).toMatch(/^### What you gain\n.*\nVersion \S+ can(?:not)? read this/s)
 })
 
 test('images and tarballs are named with the version of package.json', () => {
@@ -111,6 +112,13 @@ describe('configurations that come with the project', () => {
     const [configMap] = parseAllDocuments(read('config/kubernetes/tocsin.yaml'))
     const text = String(configMap?.getIn(['data', 'alertmanager.yml']))
     expect(parseConfig(text, { file: 'alertmanager.yml', mode: 'fallback' }).receivers).toHaveLength(1)
+  })
+
+  test('config/kubernetes/tocsin.yaml says how to reload, and requests the memory of an ordinary day', () => {
+    const manifest = read('config/kubernetes/tocsin.yaml')
+    const peak = /resident memory at its peak \| (\d+)/.exec(read('docs/performance.md'))?.[1]
+    expect(Number(/requests: .*memory: (\d+)Mi/.exec(manifest)?.[1])).toBeGreaterThan(Number(peak))
+    expect(manifest).toMatch(/kubectl exec .*kill -HUP 1/)
   })
 
   test('the network policy leaves a way to an API server at a private address, but to no other private port', () => {

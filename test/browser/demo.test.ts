@@ -34,7 +34,7 @@ async function startDemo(folder: string, hasPrometheus: boolean): Promise<ChildP
 }
 
 const guide = await readFile(join(import.meta.dirname, '../../docs/guides/getting-started.md'), 'utf8')
-const suggestedAlert = `${/a mail about `(\w+)`/.exec(guide)?.[1]}`
+const suggestedAlert = `${/an email about `(\w+)`/.exec(guide)?.[1]}`
 
 test('it passes the checks of the demo with Docker, and escalates as the guide says', {
   timeout: 400_000,

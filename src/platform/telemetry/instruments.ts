@@ -1,7 +1,8 @@
 // Counters, gauges, summaries and histograms. An update costs one lookup by the label values. Samples are only created
 // at a scrape.
 //
-// prom-client builds a key from an object of labels at each update, and these run for every alert and notification.
+// prom-client is not used here, because loading it would slow down every start. Only the first scrape loads it, for
+// the metrics of the process.
 
 import type { Labels, Metric, Sample } from './exposition.ts'
 

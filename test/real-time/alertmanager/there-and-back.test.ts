@@ -13,7 +13,7 @@ import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { openWebhookSink } from '../../support/servers/webhook-sink.ts'
 
 const guide = readFileSync(new URL('../../../docs/guides/moving-from-alertmanager.md', import.meta.url), 'utf8')
-const [, back = ''] = guide.split('## The way back')
+const [, back = ''] = guide.split('## Roll back')
 
 /** The flags with which a part of the guide starts a server, with seconds for its minutes. */
 const flagsIn = (text: string): readonly string[] =>

@@ -12,6 +12,7 @@ import { takesAnAlert } from '../support/processes/takes-an-alert.ts'
 import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'
 import { nodeMirror } from '../support/servers/node-mirror.ts'
 import { guidedPath } from './guided-path.ts'
+import { installGuide } from './install-guide.ts'
 
 const project = join(import.meta.dirname, '../..')
 const { version } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'))
@@ -323,6 +324,20 @@ describe('npm run release', () => {
         'notifications of the silenced alert: 0',
       ])
       expect(printed).toContain('To take over from Alertmanager')
+    },
+  )
+
+  test.runIf(hasNamespaces())(
+    'the installation guide sends mail with a password that only the service can read',
+    async () => {
+      const printed = await onCopyOfSystem(`${withServices}\n${installGuide(project)}`)
+      expect(printed.match(/(?<=^step ).*/gm)).toEqual([
+        'mail: tocsin:my $ecret',
+        'mail: tocsin:my $ecret',
+        'password: tocsin 600',
+        'data: tocsin',
+        'reloaded',
+      ])
     },
   )
 

@@ -116,7 +116,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Instances do not reach each other, so notifications may be sent more than once{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Check that all instances run, their `--cluster.peer` flags, and that port 9094 is open for TCP and UDP.
+          description: Check that all replicas run, their `--cluster.peer` flags, and that port 9094 is open for TCP and UDP.
       - alert: TocsinEngineDown
         expr: tocsin_engine_up == 0
         for: 5m
@@ -131,15 +131,15 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The instances have different configurations, so one alert may open two incidents{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Give all instances the same file, and reload each.
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The replicas have different configurations, so one alert may open two incidents{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Give all replicas the same file, and reload each.
       - alert: TocsinClockWrong
         expr: tocsin_problem{rule="TocsinClockWrong"} == 1
         for: 15m
         labels:
           severity: warning
         annotations:
-          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The clock of this machine differs from those of the other instances{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The clock of this machine differs from those of the other replicas{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
           description: Check the time on this machine.
       - alert: TocsinDown
         expr: (up == 0 and on (job, instance) last_over_time(tocsin_build_info[1d])) or on () absent(tocsin_build_info)

@@ -15,12 +15,7 @@ export function cliReference(): string {
 \`tocsin\` has all commands of amtool, with the same flags, output formats and exit codes. They work with Tocsin and with Alertmanager.
 Tocsin's own commands are \`schedule\`, \`explain\`, \`history\`, \`ack\`, \`escalate\`, \`rota\`, \`override\`, \`report\`, \`dead-letter\`, \`receiver\`, \`test\` and \`simulate\`. A link to \`tocsin\` with the name \`amtool\` is amtool; the image has one.
 
-\`\`\`sh
-tocsin alert query --alertmanager.url=http://localhost:9093
-tocsin silence add DiskFull instance=~'db-.*' --comment='The new disks are on their way' --duration=4h
-\`\`\`
-
-The exit code is 0, or 1 after an error. The error is on standard error. \`query\` and \`show\` can be omitted: \`tocsin silence\` lists silences.
+The exit code is 0, or 1 after an error. Errors go to standard error. Switches are off by default. \`query\` and \`show\` can be omitted: \`tocsin silence\` lists silences.
 
 Common verbs work too: \`list\` for \`query\`, \`create\` for \`add\`, \`edit\` for \`update\`, \`retry\` for \`resend\`, and \`delete\` or \`rm\` for \`expire\`, \`remove\` and \`discard\`.
 If an alert has such a word as its name, write \`alertname=list\`.
@@ -79,15 +74,13 @@ function commandSection({ path, command }: NamedCommand, index: number, all: rea
         `As for [${other}](#${other.replaceAll(' ', '-')}): ${same.map(([name]) => `\`--${name}\``).join(', ')}.`,
     )
   const example = details?.replace(/^ {2}(?=tocsin )/gm, '')
+  // Without operands, the synopsis would only repeat the heading.
+  const usage = [command.operandName && `tocsin ${path} ${describeOperands(command)}`, example].filter(Boolean)
   return [
     `## ${path}`,
     '',
     summary,
-    '',
-    '```',
-    `tocsin ${path} ${describeOperands(command)}`,
-    ...(example === undefined ? [] : [example]),
-    '```',
+    ...(usage.length === 0 ? [] : ['', '```', ...usage, '```']),
     ...(Object.keys(flags).length === 0 ? [] : ['', flagTable(flags)]),
     ...(others.length === 0 ? [] : ['', others.join(' ')]),
     '',

@@ -27,7 +27,7 @@ such as \`slack_configs\`, are in [Receivers](receivers.md). \`tocsin check-conf
 | regexp | a regular expression in the syntax of RE2. It must match the whole value |
 | range | one value, or the first and the last value with a colon between them, such as \`monday:friday\` |
 | location | the name of a time zone, such as \`Europe/Berlin\` |
-| file | a path. Unless its row says otherwise, the file of a secret is read for each notification |
+| file | a path. Unless its row says otherwise, the file of a secret is read for each notification. [Prefer absolute paths](configuration-files.md#editors-and-secrets) |
 | secret | a text that Tocsin hides when it shows the configuration |
 | template | a text that can contain [data and functions](templates.gen.md) |
 | list, map | a YAML list such as \`[a, b]\`; names with values, such as \`{ team: db }\` |

@@ -91,7 +91,7 @@ export function keyTable(members: Members, links: Links = new Map(), printed: Li
 /** Joins the rows that say the same about several keys: those of the integrations, and of unsupported keys. */
 function withoutRepeats(rows: readonly string[][]): string[][] {
   const ofIntegration = ['list: [an integration](receivers.md)', '', 'Sends notifications by that service.']
-  const general = rows.map(([key = '', ...cells]) => [
+  const general = withFileVariants(rows).map(([key = '', ...cells]) => [
     key,
     ...(cells[2]?.startsWith('Sends notifications by ') ? ofIntegration : cells),
   ])
@@ -100,12 +100,30 @@ function withoutRepeats(rows: readonly string[][]): string[][] {
   return Array.from(alike.values(), (same) => [same.map(([key]) => key).join(', '), ...(same[0]?.slice(1) ?? [])])
 }
 
+/** Lists `token_file` in the row of `token`, unless its own row has more to say. */
+function withFileVariants(rows: readonly string[][]): string[][] {
+  const variantOf = ([key = '']: readonly string[]): string[] | undefined =>
+    rows.find(
+      ([other, , , text = '']) =>
+        other === `${key.slice(0, -1)}_file\`` && /^A file that contains [\w ]+\.$/.test(text),
+    )
+  const variants = rows.map(variantOf)
+  return rows.flatMap((row, index) => {
+    const variant = variants[index]
+    return variants.includes(row) ? [] : [variant ? row.with(0, `${row[0]} or ${variant[0]}`) : row]
+  })
+}
+
 function rowsOf(members: Members, links: Links = new Map()): string[][] {
   return Object.entries(members).map(([key, member]) => {
-    // The introductions say once when files are read.
+    // The introductions say when and where files are read, and the type says what is a secret or a template.
     const meaning = meaningOf(key, member)
       .replace('Only in Tocsin.', '**Tocsin only.**')
       .replace(', read for each notification', '')
+      .replace(
+        / (?:Relative paths start at the working directory|Treated as a secret|(?:The v|V)alues are templates)\./,
+        '',
+      )
     // A default that is inherited or computed is not the initial value of the key, so only the documentation has it.
     const [sentence = '', stated] = / Defaults to ((?:`[^`]*`|[^`.,;])+)\.(?= |$)/.exec(meaning) ?? []
     const deprecation = member.deprecated === undefined ? '' : ` *Deprecated: ${member.deprecated}.*`

@@ -69,13 +69,14 @@ export async function metricRow(metric: Metric): Promise<readonly string[]> {
   const [sample] = await metric.samples()
   const labels = metric.labels ?? (sample ? Object.keys(sample.labels ?? {}) : idleGauges[name])
   ok(labels, `${name} has no series: add its labels to idleGauges`)
-  const meaning = alwaysZero.test(name) ? '*Always 0 in Tocsin.*' : withoutPreamble(help)
+  const meaning = alwaysZero.test(name) ? '*Always 0.*' : withoutPreamble(help)
   return [`\`${name}\``, type, labels.map((label) => `\`${label}\``).join(', '), meaning]
 }
 
 /** The type already says that a metric counts. */
 function withoutPreamble(help: string): string {
-  return help.replace(/^(?:The )?(?:total )?number of (?!times|seconds)(\w)/i, (_, letter: string) =>
-    letter.toUpperCase(),
+  return help.replace(
+    /^(?:The |A counter of the |Number indicating (?:the )?)?(?:total |current )?number of (?!times|seconds)(\w)/i,
+    (_, letter: string) => letter.toUpperCase(),
   )
 }

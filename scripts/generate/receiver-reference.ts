@@ -36,7 +36,7 @@ function sectionOf(
   return [
     `## ${key}`,
     '',
-    `An example: [config/examples/${name}.yml](../../config/examples/${name}.yml).`,
+    `Example: [${name}.yml](../../config/examples/${name}.yml).`,
     '',
     ...tablesOf(key, config, shared),
     ...(globalKeys.length === 0 ? [] : [`In [\`global\`](configuration.gen.md#global): ${globalKeys.join(', ')}.`, '']),

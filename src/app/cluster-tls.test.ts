@@ -103,7 +103,7 @@ test('a connection without TLS is reported', async () => {
     .write('not TLS at all, but long enough')
   await refused
   expect(a.problems).toEqual([
-    'the TLS handshake failed (wrong version number); check --cluster.tls-config of all instances',
+    'the TLS handshake failed (wrong version number); check --cluster.tls-config of all replicas',
   ])
 })
 

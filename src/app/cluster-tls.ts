@@ -13,17 +13,17 @@ import { tlsConfig } from '../platform/schema/http-client/tls.ts'
 const clusterTls = object(
   'the TLS configuration of the cluster',
   {
-    tls_server_config: member(tlsServerConfig, 'For connections that other instances open.', {
+    tls_server_config: member(tlsServerConfig, 'For connections that other replicas open.', {
       initial: { ...initialValues(tlsServerConfig.members), enabled: false },
     }),
-    tls_client_config: member(tlsConfig, 'For connections to other instances.', {
+    tls_client_config: member(tlsConfig, 'For connections to other replicas.', {
       initial: initialValues(tlsConfig.members),
     }),
   },
   {
     finish(value, complain) {
       if (!value.tlsServerConfig.enabled)
-        complain(undefined, "missing 'tls_server_config'", 'Add the certificate of this instance.')
+        complain(undefined, "missing 'tls_server_config'", 'Add the certificate of this replica.')
       return value
     },
   },

@@ -81,12 +81,12 @@ function clusterGauges(read: () => ClusterSource): readonly Metric[] {
     }),
     gauge({
       name: 'tocsin_cluster_degraded',
-      help: 'Whether notifications may be sent more than once, because an instance or the engine cannot be reached, or an instance has another configuration.',
+      help: 'Whether notifications may be sent more than once, because a replica or the engine cannot be reached, or a replica has another configuration.',
       read: () => (read().problem === undefined && !read().differingInstances?.length ? 0 : 1),
     }),
     gauge({
       name: 'tocsin_cluster_clock_offset_seconds',
-      help: 'How far the clocks of the other instances are ahead of the clock of this machine.',
+      help: 'How far the clocks of the other replicas are ahead of the clock of this machine.',
       read: () => read().clockOffset / second,
     }),
   ]
@@ -170,7 +170,7 @@ function messageCounters(): MetricGroup {
   const sentSize = count('sent_size_total', 'Total size of cluster messages sent.')
   const invalid = new Counter({
     name: 'tocsin_cluster_invalid_messages_total',
-    help: 'Messages of other instances that are invalid, or that belong to another cluster.',
+    help: 'Messages of other replicas that are invalid, or that belong to another cluster.',
   })
   const exchanged = ({ direction, kind, size }: EventOf<'gossip exchanged'>): void => {
     const [number, bytes] = direction === 'sent' ? [sent, sentSize] : [received, receivedSize]
@@ -196,13 +196,13 @@ function messageCounters(): MetricGroup {
 function turnCounters(): MetricGroup {
   const turns = new Counter({
     name: 'tocsin_cluster_turns_total',
-    help: 'Attempts to notify that this instance began (self), and notifications that another instance sent while this one waited (other).',
+    help: 'Attempts to notify that this replica began (self), and notifications that another replica sent while this one waited (other).',
     labels: ['by'],
     initial: [['self'], ['other']],
   })
   const takeovers = new Counter({
     name: 'tocsin_cluster_takeovers_total',
-    help: 'Attempts to notify that this instance began because another instance failed or did not answer.',
+    help: 'Attempts to notify that this replica began because another replica failed or did not answer.',
   })
   const count = ({ by, isTakeover }: EventOf<'turn taken'>): void => {
     turns.add(1, by)
@@ -252,7 +252,7 @@ function rowCounter(): MetricGroup {
   const kinds = ['silences', 'notification_log', 'alerts']
   const rows = new Counter({
     name: 'tocsin_cluster_rows_total',
-    help: 'Changed silences, log entries and alerts that this instance sent to other instances, or took over from them.',
+    help: 'Changed silences, log entries and alerts that this replica sent to other replicas, or took over from them.',
     labels: ['kind', 'direction'],
     initial: kinds.flatMap((kind) => [
       [kind, 'sent'],

@@ -116,7 +116,7 @@ export const conditions = {
   TocsinClusterDegraded: {
     severity: 'critical',
     summary: 'Instances do not reach each other, so notifications may be sent more than once',
-    advice: 'Check that all instances run, their `--cluster.peer` flags, and that port 9094 is open for TCP and UDP.',
+    advice: 'Check that all replicas run, their `--cluster.peer` flags, and that port 9094 is open for TCP and UDP.',
     for: '10m',
     expr: 'tocsin_problem{rule="TocsinClusterDegraded"} == 1 unless on (job, instance) tocsin_engine_up == 0',
   },
@@ -129,13 +129,13 @@ export const conditions = {
   },
   TocsinConfigurationsDiffer: {
     severity: 'critical',
-    summary: 'The instances have different configurations, so one alert may open two incidents',
-    advice: 'Give all instances the same file, and reload each.',
+    summary: 'The replicas have different configurations, so one alert may open two incidents',
+    advice: 'Give all replicas the same file, and reload each.',
     for: '10m',
   },
   TocsinClockWrong: {
     severity: 'warning',
-    summary: 'The clock of this machine differs from those of the other instances',
+    summary: 'The clock of this machine differs from those of the other replicas',
     advice: 'Check the time on this machine.',
     for: '15m',
   },

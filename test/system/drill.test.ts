@@ -163,7 +163,7 @@ async function expectNoPage(prometheus: Awaited<ReturnType<Site['monitor']>>, ru
 const drills: Record<ConditionName, Drill> = {
   TocsinConfigurationsDiffer: {
     servers: 2,
-    heading: 'These instances have another configuration',
+    heading: 'These replicas have another configuration',
     async cause(site) {
       writeFileSync(site.configFile, site.config.replace('[alertname]', '[alertname, team]'))
       return (await site.startCluster())[0]!

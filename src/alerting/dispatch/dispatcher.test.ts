@@ -201,7 +201,7 @@ test('a flush waits until the cluster has settled, and has the alerts as they ar
 
 test('the dispatcher reports that it flushes nothing while it catches up with the cluster', () => {
   const { dispatcher } = setUp({ settling: () => new Promise(() => {}) })
-  expect(dispatcher.findProblem()).toBe('this instance is catching up with its cluster')
+  expect(dispatcher.findProblem()).toBe('this replica is catching up with its cluster')
 })
 
 test('the dispatcher reports a flush that is more than a minute late', async () => {

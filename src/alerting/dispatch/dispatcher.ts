@@ -136,7 +136,7 @@ export class Dispatcher {
     const { clock, startAt, settling } = this.#options
     const now = clock.now()
     if (now < startAt()) return 'the start delay has not elapsed'
-    if (settling?.() !== undefined) return 'this instance is catching up with its cluster'
+    if (settling?.() !== undefined) return 'this replica is catching up with its cluster'
     for (const { nextFlush } of this.#groups) {
       if (Math.max(nextFlush, startAt()) < now - minute) return 'the flush of a group is more than a minute late'
     }

@@ -6,7 +6,7 @@ import { Counter, gauge } from '../../platform/telemetry/instruments.ts'
 export function deliveryMetrics(): MetricGroup {
   const notices = new Counter({
     name: 'tocsin_notices_total',
-    help: 'The total number of notices that this instance has queued or dropped.',
+    help: 'The total number of notices that this replica has queued or dropped.',
     labels: ['result'],
   })
   const held = new Counter({

@@ -55,24 +55,24 @@ export const WireOperation = w.component('Operation', 'The response of GET /api/
   }),
   cluster: w.optional(
     w.object({
-      problem: w.optional(w.text, 'Why notifications may be sent more than once. Absent while all instances reach each other.'),
+      problem: w.optional(w.text, 'Why notifications may be sent more than once. Absent while all replicas reach each other.'),
       engine: w.optional(
         w.object({ problem: w.optional(w.text) }),
-        'Present if the instances reach each other through an engine. Its problem is absent while the engine can be used.',
+        'Present if the replicas reach each other through an engine. Its problem is absent while the engine can be used.',
       ),
       bypassesLogins: w.optional(
         v.literal(true),
         'Present if the server has logins, but whoever reaches its cluster port can join without a certificate, and then read and silence everything.',
       ),
-      clockOffset: w.optional(w.number, "How far the clocks of the other instances are ahead of this machine's clock, in seconds. Present when this clock is wrong."),
+      clockOffset: w.optional(w.number, "How far the clocks of the other replicas are ahead of this machine's clock, in seconds. Present when this clock is wrong."),
       members: w.list(
         w.object({
           name: w.text,
           address: w.text,
           isSelf: w.optional(v.literal(true), 'Present for this server.'),
-          since: w.about(w.text, 'When the instance joined, as far as this server knows.'),
+          since: w.about(w.text, 'When the replica joined, as far as this server knows.'),
           version: w.optional(w.text, 'The version of Tocsin. Absent for an Alertmanager.'),
-          clockOffset: w.optional(w.number, "How far the instance's clock is ahead of this machine's clock, in seconds."),
+          clockOffset: w.optional(w.number, "How far the replica's clock is ahead of this machine's clock, in seconds."),
         }),
       ),
     }),

@@ -38,9 +38,9 @@ export const WireNotificationResult = w.named(
       result: v.literal('sent'),
       at: w.time,
       reason: w.optional(w.text, 'Why the notification was sent, such as `first notification`. Absent when another process has sent it.'),
-      isByOther: w.optional(v.literal(true), 'Present when another instance of the cluster has sent the notification.'),
+      isByOther: w.optional(v.literal(true), 'Present when another replica of the cluster has sent the notification.'),
       digestAt: w.optional(w.text, 'If the notification went into a digest: when that digest is due.'),
-      sender: w.optional(w.text, 'The name of that instance. Absent if it is not known, as for an Alertmanager.'),
+      sender: w.optional(w.text, 'The name of that replica. Absent if it is not known, as for an Alertmanager.'),
     }),
     w.object({
       result: w.about(v.picklist(['failed', 'retrying']), '`retrying`: the server will try again.'),
@@ -57,7 +57,7 @@ export const WireIntegrationResult = w.component('IntegrationResult', "An integr
   name: w.about(w.text, 'The type of the integration, such as `webhook` or `email`.'),
   index: w.about(w.number, "The index among the receiver's integrations with the same name, starting at 0."),
   last: w.optional(WireNotificationResult, 'Absent before the first notification.'),
-  awaits: w.optional(w.text, 'The name of the instance whose turn it is to notify. Present while this instance waits for it.'),
+  awaits: w.optional(w.text, 'The name of the replica whose turn it is to notify. Present while this replica waits for it.'),
   fallback: w.optional(w.text, 'The receiver that stands in while this integration fails.'),
 })
 export type WireIntegrationResult = w.Json<typeof WireIntegrationResult>
@@ -224,7 +224,7 @@ export const WireChange = w.component(
     groups: w.optional(w.number, 'How many groups were opened, flushed or closed.'),
     notifications: w.optional(w.object({ sent: w.number, failed: w.number })),
     config: w.optional(v.union([w.object({ loaded: v.literal(true) }), w.object({ loaded: v.literal(false), error: w.text })])),
-    cluster: w.optional(v.literal(true), 'Present when an instance has joined or left the cluster, a clock has turned out to be wrong, or requests to Kubernetes fail or recover.'),
+    cluster: w.optional(v.literal(true), 'Present when a replica has joined or left the cluster, a clock has turned out to be wrong, or requests to Kubernetes fail or recover.'),
   },
 )
 export type WireChange = w.Json<typeof WireChange>

@@ -85,11 +85,11 @@ export const WireSilence = w.component('Silence', undefined, {
   updatedAt: w.time,
   alternativeMatchers: w.optional(
     w.list(w.list(WireMatcher)),
-    'Further sets of matchers, each of which silences alerts as `matchers` does. Only in silences from other instances of a cluster.',
+    'Further sets of matchers, each of which silences alerts as `matchers` does. Only in silences from other replicas of a cluster.',
   ),
   receiverMatchers: w.optional(
     w.list(w.list(WireMatcher)),
-    'If present, the silence only applies to receivers whose labels match one of these sets. Also only from other instances.',
+    'If present, the silence only applies to receivers whose labels match one of these sets. Also only from other replicas.',
   ),
 })
 export type WireSilence = w.Json<typeof WireSilence>

@@ -39,7 +39,7 @@ export const serverFlags = {
   }),
   'config.overlay': text({
     placeholder: 'PATH',
-    help: 'A second file with the keys that only Tocsin knows, such as fallbacks and logins, for a configuration file that Alertmanager or the Prometheus Operator reads too. Under the Operator, the default is `tocsin.yaml` in the Secret of the configuration, if that exists. (Tocsin only)',
+    help: 'A second configuration file for Tocsin-only keys, such as fallbacks and logins. Under the Prometheus Operator, defaults to `tocsin.yaml` in the configuration Secret, if present. (Tocsin only)',
   }),
   'config.expand-env': toggle({
     help: 'Replace ${NAME} and ${NAME:-default} in the values of the configuration by environment variables. Write $$ for a dollar sign. Their values are masked in all outputs. (Tocsin only)',
@@ -107,7 +107,7 @@ export const serverFlags = {
   }),
   'dispatch.start-delay': duration({
     default: '0s',
-    help: 'Minimum time between the start and the first notification. No alert times out during it. With 0s, new alerts are notified at once, and stored alerts of Prometheus do not time out for 15 minutes; any other value replaces that wait.',
+    help: 'Minimum time between the start and the first notification. No alert times out during it. With 0s, new alerts are notified at once, and stored alerts of Prometheus wait for their resend (see Downtime in docs/reference/operation.md); any other value replaces that wait.',
   }),
   'web.systemd-socket': toggle({
     help: 'Listen on the sockets that systemd passes (socket activation) instead of --web.listen-address.',
@@ -178,24 +178,24 @@ export const serverFlags = {
   }),
   'cluster.listen-address': text({
     default: '0.0.0.0:9094',
-    help: 'Address to listen on for other instances of the cluster. Empty: no cluster. With the logins of Tocsin, the port stays closed unless a --cluster.* flag is given.',
+    help: 'Address to listen on for other replicas of the cluster. Empty: no cluster. With the logins of Tocsin, the port stays closed unless a --cluster.* flag is given.',
   }),
   'cluster.advertise-address': text({
     placeholder: 'ADDRESS',
     help: 'Address to advertise to the cluster.',
   }),
-  'cluster.peer-name': text({ default: '', help: 'Name of this instance in the cluster. Random by default.' }),
+  'cluster.peer-name': text({ default: '', help: 'Name of this replica in the cluster. Random by default.' }),
   'cluster.peer': texts({
     placeholder: 'ADDRESS',
-    help: 'Address of another instance. Repeatable.',
+    help: 'Address of another replica. Repeatable.',
   }),
   'cluster.peer-timeout': duration({
     default: '15s',
-    help: 'Time that each instance waits for the previous one to notify.',
+    help: 'Time that each replica waits for the previous one to notify.',
   }),
   'cluster.peers-resolve-timeout': duration({
     default: '15s',
-    help: 'Timeout for resolving the addresses of the instances.',
+    help: 'Timeout for resolving the addresses of the replicas.',
   }),
   'cluster.gossip-interval': duration({
     default: '200ms',
@@ -207,15 +207,15 @@ export const serverFlags = {
   }),
   'cluster.tcp-timeout': duration({
     default: '10s',
-    help: 'Timeout for connecting to, reading from and writing to another instance.',
+    help: 'Timeout for connecting to, reading from and writing to another replica.',
   }),
   'cluster.probe-timeout': duration({
     default: '500ms',
-    help: 'Timeout for the answer of a probed instance.',
+    help: 'Timeout for the answer of a probed replica.',
   }),
   'cluster.probe-interval': duration({
     default: '1s',
-    help: 'Interval between probes of other instances.',
+    help: 'Interval between probes of other replicas.',
   }),
   'cluster.settle-timeout': duration({
     default: '1m0s',
@@ -223,20 +223,20 @@ export const serverFlags = {
   }),
   'cluster.reconnect-interval': duration({
     default: '10s',
-    help: 'Interval between attempts to reconnect to a lost instance.',
+    help: 'Interval between attempts to reconnect to a lost replica.',
   }),
   'cluster.reconnect-timeout': duration({
     default: '6h0m0s',
-    help: 'How long to try to reconnect to a lost instance.',
+    help: 'How long to try to reconnect to a lost replica.',
   }),
   'cluster.tls-config': text({
     default: '',
-    help: 'Path to a file that enables mutual TLS between instances.',
+    help: 'Path to a file that enables mutual TLS between replicas.',
   }),
   'cluster.engine': text({
     default: '',
     placeholder: 'URL',
-    help: 'Redis or Valkey through which the instances reach each other: redis://HOST:PORT, rediss:, redis+sentinel: or redis+cluster:. (Tocsin only)',
+    help: 'Redis or Valkey through which the replicas reach each other: redis://HOST:PORT, rediss:, redis+sentinel: or redis+cluster:. (Tocsin only)',
   }),
   'cluster.engine-config': text({
     default: '',

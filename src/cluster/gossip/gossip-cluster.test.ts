@@ -308,7 +308,7 @@ test('a crashed instance is no longer a problem once its host name has another a
   const [a] = await instances.startAll('a', 'b')
   instances.network.crash('10.0.0.2')
   await instances.clock.advance(20 * second)
-  expect(a.cluster.problem).toBe('an instance cannot be reached')
+  expect(a.cluster.problem).toBe('a replica cannot be reached')
   instances.hosts.set('b', ['10.0.0.3'])
   await instances.start('b', { peerName: 'new b' })
   await instances.clock.advance(16 * second)

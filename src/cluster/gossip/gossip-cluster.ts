@@ -238,7 +238,7 @@ class GossipCluster implements Cluster {
   get problem(): string | undefined {
     const { missing } = this.#peers
     if (missing === 0) return undefined
-    return missing === 1 ? 'an instance cannot be reached' : `${missing} instances cannot be reached`
+    return missing === 1 ? 'a replica cannot be reached' : `${missing} replicas cannot be reached`
   }
 
   get isOpenToAll(): boolean {

@@ -134,7 +134,7 @@ export async function openTlsTransport(
 
 /** The message of OpenSSL has codes and the path of its source file. Its `reason` has only the cause. */
 function handshakeError({ reason, message }: Error & { readonly reason?: string }): Error {
-  return new Error(`the TLS handshake failed (${reason ?? message}); check --cluster.tls-config of all instances`)
+  return new Error(`the TLS handshake failed (${reason ?? message}); check --cluster.tls-config of all replicas`)
 }
 
 interface PacketConnection {

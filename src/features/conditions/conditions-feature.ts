@@ -83,7 +83,7 @@ export function conditionsFeature(needs: ProblemSources & Pick<Services, 'bus' |
     metrics: [
       gauge({
         name: 'tocsin_problem',
-        help: 'Whether this instance has the problem for which the shipped rule of this name exists.',
+        help: 'Whether this replica has the problem for which the shipped rule of this name exists.',
         read() {
           const found = findProblems(needs)
           return names.map((rule) => ({ labels: { rule }, value: Number(found[rule] !== undefined) }))

@@ -15,7 +15,7 @@ export function escalationFeature(
 ): Contribution {
   const escalated = new Counter({
     name: 'tocsin_alerts_escalated_total',
-    help: 'The total number of alerts that this instance has found due for an escalation step, by the receiver of the step.',
+    help: 'The total number of alerts that this replica has found due for an escalation step, by the receiver of the step.',
     labels: ['receiver'],
   })
   return {

@@ -66,7 +66,7 @@ const entryId = w.parsed(
 )
 
 const misdirected = refusal(
-  'An id or a cursor is from another instance of the cluster. Another attempt may reach that one',
+  'An id or a cursor is from another replica of the cluster. Another attempt may reach that one',
 )
 
 const searchParameters = {
@@ -83,7 +83,7 @@ const searchParameters = {
   from: timeParameter('The start of a time range, such as `2026-01-31T12:00:00Z`.'),
   to: timeParameter('The end of the time range.'),
   after_id: w.optional(entryId, 'Selects the entries that were written after the one with this id.'),
-  instance_of: w.optional(entryId, 'The id of an entry. Only the instance that has it answers with entries.'),
+  instance_of: w.optional(entryId, 'The id of an entry. Only the replica that has it answers with entries.'),
   cursor: w.optional(cursor, 'The value of `next` in the response with the previous page.'),
   limit: w.optional(limit, 'The maximum number of entries, up to 1000. 100 by default.'),
   format: w.optional(w.text, '`jsonl` for all entries with all their alerts, one JSON object in each line.'),
@@ -245,7 +245,7 @@ function isForeign(id: number, { instance }: HistoryReader): boolean {
 
 /** A load balancer may keep each connection at one instance, so the next attempt needs a new connection. */
 function misdirectedAt({ instance }: HistoryReader): ApiResponse {
-  const message = `this entry is in the history of another instance than ${instance?.name ?? 'this one'}: try again, or ask that instance`
+  const message = `this entry is in the history of another replica than ${instance?.name ?? 'this one'}: try again, or ask that replica`
   return { ...errorResponse(421, message), headers: { connection: 'close' } }
 }
 

@@ -174,7 +174,7 @@ export function reasonText(reason: string): string {
 
 /** @param name undefined if it is not known */
 export function instanceText(name: string | undefined): string {
-  return name === undefined ? t`another instance of the cluster` : t`the instance ${name} of the cluster`
+  return name === undefined ? t`another replica of the cluster` : t`the replica ${name} of the cluster`
 }
 
 /** Says what suppresses an alert. `causes` lists the silences, alerts or time intervals. */

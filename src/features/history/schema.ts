@@ -72,13 +72,13 @@ const details = w.object({
   reason: w.optional(w.text, 'Why alerts were suppressed, or why a notification was sent or has failed.'),
   by: w.optional(
     w.list(w.text),
-    'What suppressed the alerts: ids of silences, fingerprints of alerts, or names of time intervals. For a notification that another instance of the cluster has sent: the name of that instance, if it is known.',
+    'What suppressed the alerts: ids of silences, fingerprints of alerts, or names of time intervals. For a notification that another replica of the cluster has sent: the name of that replica, if it is known.',
   ),
   error: w.optional(w.text, 'Why something has failed. Of a notification that was sent: which recipients or fields it has lost.'),
   attempts: w.optional(w.number),
   took: w.optional(w.number, 'How long the successful attempt took, or the first of the failed ones, in milliseconds.'),
-  insteadOf: w.optional(w.text, "The instance of the cluster whose turn it was to notify first. Absent if it was this instance's turn."),
-  isSentByOther: w.optional(w.boolean, 'Present if another instance of the cluster has notified. `by` has its name.'),
+  insteadOf: w.optional(w.text, "The replica of the cluster whose turn it was to notify first. Absent if it was this replica's turn."),
+  isSentByOther: w.optional(w.boolean, 'Present if another replica of the cluster has notified. `by` has its name.'),
   isReplaced: w.optional(w.boolean, 'Present if a notification has failed because a later flush has ended its retries. Its attempts have entries of their own.'),
   hasArrivedEnded: w.optional(w.boolean, 'Present if the server did not know a resolved alert as firing.'),
   isClustered: w.optional(w.boolean, 'Present if the server was started with peers or a cluster engine.'),
@@ -110,7 +110,7 @@ const details = w.object({
 export type WireHistoryDetails = w.Json<typeof details>
 
 export const WireHistoryEntry = w.component('HistoryEntry', 'Something that has happened. Which fields are present depends on the kind.', {
-  id: w.about(w.number, 'Grows with each entry. Unless clustering is off, its leading digits say which instance has the entry.'),
+  id: w.about(w.number, 'Grows with each entry. Unless clustering is off, its leading digits say which replica has the entry.'),
   at: w.time,
   until: w.optional(w.time, 'When the event last happened. An entry also stands for its repetitions. Absent if the event happened once.'),
   times: w.optional(w.number, 'How often the event happened. Absent if it happened once.'),
@@ -137,7 +137,7 @@ export const WireHistory = w.component('History', 'The response of GET /api/tocs
     w.text,
     'The value of the parameter `cursor` for the next page. Absent when there are no older entries that match. A page may have fewer entries than `limit` although older ones follow, because a search stops after a time limit.',
   ),
-  instance: w.optional(w.text, 'The host name of the instance whose history this is. Absent if clustering is off.'),
+  instance: w.optional(w.text, 'The host name of the replica whose history this is. Absent if clustering is off.'),
 })
 export type WireHistory = w.Json<typeof WireHistory>
 

@@ -15,7 +15,7 @@ export function silenceUpkeepFeature({ logger, coordinator, membership, ...needs
   let upkeep: SilenceUpkeep | undefined
   const expired = new Counter({
     name: 'tocsin_silences_auto_expired_total',
-    help: 'The total number of silences that this instance has expired before their end.',
+    help: 'The total number of silences that this replica has expired before their end.',
     labels: ['reason'],
   })
   return {

@@ -758,11 +758,11 @@ test('replica: another instance of the cluster has notified', async () => {
   await testbed.until(60)
   expect(testbed.received()).toEqual([])
   expect(await causesOf(testbed, steps)).toEqual({
-    A: 'a: notified at 30s: sent by the instance first of the cluster. Next: repetition at 4h30s',
+    A: 'a: notified at 30s: sent by the replica first of the cluster. Next: repetition at 4h30s',
   })
   await testbed.until(120)
   expect(await causesOf(testbed, steps, 60)).toEqual({
-    A: 'a: notified at 30s: sent by the instance first of the cluster',
+    A: 'a: notified at 30s: sent by the replica first of the cluster',
   })
 })
 
@@ -780,7 +780,7 @@ test('replica: it is the turn of another instance of the cluster, which does not
   const steps = [at(0, fire('A'))]
   await playTimeline({ steps, until: 40 }, testbed)
   expect(await causesOf(testbed, steps)).toEqual({
-    A: 'a: waiting. Next: the instance first of the cluster notifies, or else this one',
+    A: 'a: waiting. Next: the replica first of the cluster notifies, or else this one',
   })
   await testbed.until(120)
   expect(testbed.received()).toHaveLength(1)

@@ -21,7 +21,7 @@ export const allowances = {
   'route removed': { row: 'exception 7', says: 'that a reload has removed', isAlertmanagers: true },
   'twin routes': { row: 'exception 9', says: 'same matchers and the same receiver', isAlertmanagers: true },
   'route restored by a restart': { row: 'exception 10', says: 'restore it with a restart', isAlertmanagers: true },
-  'not resent after a downtime': { row: 'exception 11', says: 'is not resent within 15 minutes' },
+  'not resent after a downtime': { row: 'exception 11', says: 'is not resent within the resend window' },
   'no room in the message': { row: 'exception 13', says: 'at most `max_alerts`' },
   'suppressed when its digest is due': { row: 'exception 18', says: 'A digest leaves out' },
   'resolved when its dead letter is sent': { row: 'exception 19', says: 'A dead letter that you send again' },

@@ -65,7 +65,7 @@ export function parseRecurrence(
 
 function readZone(name: string): Parsed<Location> {
   const zone = findZone(name)
-  if (zone?.name === 'Local') return invalid('timeZone cannot be Local, which may differ between instances')
+  if (zone?.name === 'Local') return invalid('timeZone cannot be Local, which may differ between replicas')
   if (zone !== undefined) return { ok: true, value: zone }
   return invalid(`timeZone ${JSON.stringify(name)} is unknown: use a name such as Europe/Berlin`)
 }

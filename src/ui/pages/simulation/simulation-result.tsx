@@ -22,7 +22,7 @@ const stops = {
 const caveats = {
   'config changed': t`The server has loaded a configuration in this time or the day before. If it had changes, they are among the differences.`,
   'receivers failed': t`Receivers failed in this time. In the simulation, they accept everything at once.`,
-  cluster: t`What other instances of the cluster sent while this one was down or cut off is not in this history, and counts as added.`,
+  cluster: t`What other replicas of the cluster sent while this one was down or cut off is not in this history, and counts as added.`,
   'older alerts': t`Some alerts were firing before the replay begins. Their notifications may be at other times.`,
 }
 

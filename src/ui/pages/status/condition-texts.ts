@@ -36,8 +36,8 @@ export function conditionTexts(): Readonly<Record<ConditionName, ConditionText |
       advice: t`The calendar of silences has the reasons.`,
     },
     TocsinConfigurationsDiffer: {
-      title: t`These instances have another configuration`,
-      advice: t`One alert may open two incidents. Give all instances the same file, and reload each.`,
+      title: t`These replicas have another configuration`,
+      advice: t`One alert may open two incidents. Give all replicas the same file, and reload each.`,
     },
     TocsinAlertsArriveEnded: undefined,
     TocsinConfigurationRefused: undefined,

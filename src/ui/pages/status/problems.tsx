@@ -78,14 +78,14 @@ export function Problems() {
           <p>
             {t`The problem is: ${cluster.engine.problem}.`}{' '}
             {cluster.problem === undefined
-              ? t`Meanwhile, the instances reach each other as peers.`
+              ? t`Meanwhile, the replicas reach each other as peers.`
               : t`Until it is solved, notifications may be sent more than once.`}
           </p>
         </Problem>
       )}
       {cluster?.problem !== undefined && cluster.engine?.problem === undefined && (
         <Problem severity="warning" title={t`Notifications may be sent more than once`}>
-          <p>{t`In the cluster, ${cluster.problem}. It may be down. If it is running, it notifies, too, until the instances reach each other again.`}</p>
+          <p>{t`In the cluster, ${cluster.problem}. It may be down. If it is running, it notifies, too, until the replicas reach each other again.`}</p>
         </Problem>
       )}
       {cluster?.bypassesLogins && (
@@ -101,7 +101,7 @@ export function Problems() {
       )}
       {cluster?.clockOffset !== undefined && (
         <Problem severity="warning" title={t`The clock of this machine is wrong`}>
-          <p>{t`The clocks of the other instances of the cluster are ${clockOffsetText(cluster.clockOffset)}. Check the time on this machine.`}</p>
+          <p>{t`The clocks of the other replicas of the cluster are ${clockOffsetText(cluster.clockOffset)}. Check the time on this machine.`}</p>
         </Problem>
       )}
       {data.clockDifference !== undefined && (

@@ -42,7 +42,7 @@ export function ServerSection() {
           {cluster.name !== undefined && (
             <span className="quiet">
               {' '}
-              · {cluster.name}, {plural(cluster.peers.length, { one: '# instance', other: '# instances' })}
+              · {cluster.name}, {plural(cluster.peers.length, { one: '# replica', other: '# replicas' })}
             </span>
           )}
           {engine !== undefined && (

@@ -23,7 +23,7 @@ export function SentPayload({ id, instance }: { readonly id: number; readonly in
     staleTime: Number.POSITIVE_INFINITY,
   })
   if (isMisdirected(error) && instance !== undefined)
-    return <p role="alert">{t`Only the instance ${instance} has what was sent, and the request has not reached it.`}</p>
+    return <p role="alert">{t`Only the replica ${instance} has what was sent, and the request has not reached it.`}</p>
   if (error !== null) return <p role="alert">{t`What was sent could not be loaded: ${error.message}`}</p>
   if (data === undefined) return null
   const text = indented(data.payload)

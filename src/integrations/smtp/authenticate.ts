@@ -154,7 +154,9 @@ function chooseMechanism(offered: readonly string[], credentials: Credentials, s
     reasons.push(`${name}: ${missing}`)
   }
   if (unreadable !== undefined)
-    throw new SessionError(`${unreadable}; check the path, which starts at the working directory if it is relative`)
+    throw new SessionError(
+      `${unreadable}; check the path, which starts at the working directory if it is relative, and the file's owner and mode`,
+    )
   // Servers often offer the mechanisms with a password only after STARTTLS.
   const mend =
     server.isEncrypted || offered.some((name) => name === 'PLAIN' || name === 'LOGIN')

@@ -51,12 +51,13 @@ async function describeUnreadable(file: FileReference, reason: string): Promise<
 }
 
 async function adviceFor(file: FileReference, reason: string): Promise<string> {
-  if (file.configFolder === undefined || reason !== missing) return 'Check the path and its permissions.'
+  if (file.configFolder === undefined) return 'Check the path and its permissions.'
   // The working directory may have been deleted since the start, which must not fail a reload.
   const [start, folder] = await Promise.all(
     ['.', file.configFolder].map((path) => realpath(path).catch(() => 'deleted')),
   )
   const rule = `This path starts at the working directory (${start}), as in Alertmanager.`
+  if (reason !== missing) return `${rule} Check its permissions.`
   return (await isBesideConfig(file))
     ? `${rule} The file exists beside the configuration, so write an absolute path that begins with ${folder}.`
     : `${rule} The file is not beside the configuration either.`

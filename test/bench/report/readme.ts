@@ -29,7 +29,7 @@ export function writeReadmes({ scenarios }: BenchResult): void {
     `- **Memory under typical load** (1,000 active alerts): Tocsin uses ${day[0]} MiB and Alertmanager uses ${day[1]} MiB.`,
     `- **Memory with 100,000 alerts:** Tocsin uses ${many[0]} MiB and Alertmanager uses ${many[1]} MiB.`,
     `- **Listing 10,000 alerts** takes ${list[0]} ms in Tocsin and ${list[1]} ms in Alertmanager.`,
-    `- **Alert storms:** when 10,000 alert groups fire at once for one team's webhook, another team's notifications are delayed by up to ${late[0]} ms in Tocsin and ${late[1]} ms in Alertmanager. With 1,000 groups, Tocsin is not consistently faster.`,
+    `- **Alert storms:** when 10,000 alert groups are routed to one team's webhook, another team's notifications are delayed by up to ${late[0]} ms in Tocsin and ${late[1]} ms in Alertmanager. With 1,000 groups, the difference is much smaller and varies between runs.`,
   ])
   const chinese = withLines(read('README.zh-CN.md').replace(marker(before), marker(english)), [
     `- **日常内存**（1,000 条告警）：Tocsin 为 ${day[0]} MiB，Alertmanager 为 ${day[1]} MiB。`,

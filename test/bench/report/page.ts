@@ -97,7 +97,7 @@ ${stormSection(result)}
 
 ![How many times better Tocsin is in each measure](images/ratios.svg)
 
-## The web page
+## The web UI
 
 With 100,000 alerts in 5,000 groups and 10,000 silences, in Chromium with an empty cache. The packaged Alertmanager has no page to compare with.
 

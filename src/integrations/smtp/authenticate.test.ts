@@ -43,6 +43,12 @@ describe('the first usable mechanism', () => {
   test.each([
     ['PLAIN LOGIN CRAM-MD5', ['235 ok'], {}, [plain]],
     ['LOGIN PLAIN', prompts, {}, ['AUTH LOGIN', base64('user'), base64('password')]],
+    [
+      'LOGIN',
+      [`334 ${base64('User Name\0')}`, `334 ${base64('Password\0')}`, '235 ok'],
+      {},
+      ['AUTH LOGIN', base64('user'), base64('password')],
+    ],
     ['CRAM-MD5 PLAIN', [`334 ${base64('<1@x>')}`, '235 ok'], {}, ['AUTH CRAM-MD5', base64(`user ${digest}`)]],
     ['CRAM-MD5 XOAUTH2 PLAIN', ['235 ok'], { secret: { text: '' } }, [plain]],
     ['CRAM-MD5 PLAIN', ['235 ok'], { secret: { error: 'no file' } }, [plain]],

@@ -172,10 +172,16 @@ function createMechanism(name: Mechanism['name'], { username, identity }: Creden
   }
   if (name === 'LOGIN') {
     const responses = new Map([
-      ['username:', username],
-      ['password:', credential],
+      ['username', username],
+      ['password', credential],
     ])
-    return { name, respond: (challenge) => responses.get(challenge.toString().toLowerCase()) }
+    // Most servers ask for `Username:`, and aiosmtpd for `User Name` with a NUL at its end.
+    const lettersOf = (challenge: Buffer): string =>
+      challenge
+        .toString()
+        .toLowerCase()
+        .replace(/[ :\0]/g, '')
+    return { name, respond: (challenge) => responses.get(lettersOf(challenge)) }
   }
   return { name, initialResponse: `${identity}\0${username}\0${credential}`, respond: () => undefined }
 }

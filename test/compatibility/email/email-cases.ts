@@ -20,6 +20,8 @@ export interface EmailCase {
   readonly isRefusal?: true
   /** The server refuses some recipients. Alertmanager then sends nothing, so there is no recorded mail. */
   readonly isSentInPart?: true
+  /** Alertmanager fails. Tocsin succeeds, with the commands that Alertmanager has sent in the case of this name. */
+  readonly sentLike?: string
   /** The header To, where Alertmanager puts addresses into encoded words, which RFC 2047 forbids. */
   readonly ourTo?: string
   /** For a difference on purpose: the reason, and the expected lines of the session. */
@@ -181,6 +183,7 @@ export const emailCases: readonly EmailCase[] = [
   },
   {
     name: 'LOGIN with unknown prompts',
+    sentLike: 'LOGIN',
     options: credentials,
     script: { extensions: ['AUTH LOGIN'], challenges: ['User Name', 'Password'] },
   },

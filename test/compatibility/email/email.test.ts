@@ -36,13 +36,19 @@ describe(`as ${recording.server} says it`, () => {
   for (const one of emailCases)
     test(one.name, { tags: one.host === '127.0.0.2' ? ['linux'] : [] }, async () => {
       // The file is written by record-email.ts in this form.
-      const recorded = (recording.cases as unknown as Readonly<Record<string, EmailRecording>>)[one.name]
+      const cases = recording.cases as unknown as Readonly<Record<string, EmailRecording>>
+      const recorded = cases[one.name]
       if (recorded === undefined) throw new Error('not recorded')
       const { result, session } = await send(one)
       if (one.isSentInPart) {
         expect(recorded.mail).toBeUndefined()
         expect(result).toMatchObject({ sent: true, problems: [{ reason: 'clientError' }, { reason: 'clientError' }] })
         expect(session?.lines).toEqual(one.ours?.lines)
+        return
+      }
+      if (one.sentLike !== undefined) {
+        expect(result).toMatchObject({ sent: true })
+        expect(session?.lines).toEqual(cases[one.sentLike]?.lines)
         return
       }
       const succeeded = recorded.mail !== undefined && !recorded.retried

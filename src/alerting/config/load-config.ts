@@ -8,6 +8,7 @@ import type { Clock } from '../../platform/event-loop/clock.ts'
 import { ConfigError, type Problem } from '../../platform/schema/config-error.ts'
 import type { CheckedConfig } from './checks/config-check.ts'
 import { findWarnings } from './checks/config-checks.ts'
+import { findUnmatched } from './checks/files.ts'
 import { checkHttpClients } from './checks/http-clients.ts'
 import { type Config, type DecodedConfig, decodeConfig, type FileText } from './config.ts'
 import type { Environment } from './environment-variables.ts'
@@ -158,7 +159,7 @@ async function checkFiles(main: DecodedConfig, options: LoadOptions): Promise<De
   const errors = [...diagnostics.problems, ...clientProblems.filter(isError), ...problems]
   if (errors.length > 0) throw new ConfigError(errors)
   if (config.overlay !== undefined) await options.checkWebSection?.(config.overlay)
-  const found = await findWarnings(toCheck({ ...main, config }, options))
+  const found = await findWarnings(await toCheck({ ...main, config }, options))
   const warnings = [...diagnostics.warnings, ...combine(clientProblems, found)].sort(byPosition).concat(hints)
   return { ...main, config: Object.freeze({ ...config, warnings }) }
 }
@@ -168,7 +169,7 @@ function inspector(options: LoadOptions): Inspect {
   return async (part, limits) =>
     combine(
       await findClientProblems(part, options, 'refuse this part'),
-      await findWarnings({ ...toCheck(part, options), ...limits }),
+      await findWarnings({ ...(await toCheck(part, options)), ...limits }),
     )
 }
 
@@ -189,14 +190,15 @@ async function findClientProblems(
   )
 }
 
-function toCheck(
+async function toCheck(
   decoded: DecodedConfig,
   { clock, purpose, environment, hasHints = false }: LoadOptions,
-): CheckedConfig {
+): Promise<CheckedConfig> {
   return {
     ...decoded,
     now: clock.now(),
     hasHints,
+    unmatchedPatterns: await findUnmatched(decoded.config.templates),
     isForStart: purpose !== 'check',
     isExpanded: environment !== undefined,
   }

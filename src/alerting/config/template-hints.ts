@@ -58,16 +58,15 @@ export function faultyName(message: string): string | undefined {
   return /(?:function|template|variable) "([^"]+)"/.exec(message)?.[1] ?? /evaluate field (\w+)/.exec(message)?.[1]
 }
 
-/** Returns a hint for an error of Go's template language, such as `function "x" not defined`. */
-export function templateHint(message: string, templates: TemplateSet): string {
+/**
+ * Returns a hint for an error of Go's template language, such as `function "x" not defined`.
+ * @param unmatched the patterns in `templates` that match no file
+ */
+export function templateHint(message: string, templates: TemplateSet, unmatched: readonly string[] = []): string {
   const functionName = /function "([^"]+)" not defined/.exec(message)?.[1]
   if (functionName !== undefined) return functionHint(functionName, [...templates.functions.keys()])
   const templateName = /template "([^"]+)" not defined/.exec(message)?.[1]
-  if (templateName !== undefined) {
-    const nearest = nearestName(templateName, templates.names)
-    if (nearest !== undefined) return `Did you mean "${nearest}"?`
-    return `Define it with {{ define "${templateName}" }} in a file that templates refers to.`
-  }
+  if (templateName !== undefined) return missingTemplateHint(templateName, templates, unmatched)
   const variable = /undefined variable "(\$\w+)"/.exec(message)?.[1]
   if (variable !== undefined) {
     const isFromRules = ['$labels', '$value', '$externalLabels', '$externalURL'].includes(variable)
@@ -76,6 +75,20 @@ export function templateHint(message: string, templates: TemplateSet): string {
   if (message.includes('index out of range')) return 'Check first that there is one: {{ if .Alerts.Firing }}…{{ end }}.'
   const [, field = '', type = ''] = /can't evaluate field (\w+) in type template\.(\w+)/.exec(message) ?? []
   return field === '' ? 'The language is described at https://pkg.go.dev/text/template.' : fieldHint(field, type)
+}
+
+function missingTemplateHint(name: string, templates: TemplateSet, unmatched: readonly string[]): string {
+  // A file that only defines other templates, such as the built-in email.tmpl, prints nothing when it is called.
+  const blankFiles = templates.sources.flatMap(({ name }) => (templates.isBlank(name) ? name : []))
+  const nearest = nearestName(
+    name,
+    templates.names.filter((known) => !blankFiles.includes(known)),
+  )
+  const suggestion = nearest && `Did you mean "${nearest}"?`
+  if (unmatched.length === 0)
+    return suggestion ?? `Define it with {{ define "${name}" }} in a file that templates refers to.`
+  const cause = `No file matches ${unmatched.join(' or ')} in templates. Relative paths start at the folder of the configuration file.`
+  return suggestion ? `${cause} ${suggestion}` : cause
 }
 
 function functionHint(name: string, known: readonly string[]): string {

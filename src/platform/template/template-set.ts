@@ -60,6 +60,12 @@ export class TemplateSet {
     return [...this.#trees.keys()]
   }
 
+  /** Whether the template of this name has only white space. */
+  isBlank(name: string): boolean {
+    const tree = this.lookup(name)
+    return tree !== undefined && isEmptyList(tree.root)
+  }
+
   /** Returns a template by its name. */
   lookup(name: string): Tree | undefined {
     return this.#trees.get(name)

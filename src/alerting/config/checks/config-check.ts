@@ -15,6 +15,8 @@ export interface CheckedConfig extends DecodedConfig {
   readonly isForStart: boolean
   /** True if environment variables were expanded. */
   readonly isExpanded: boolean
+  /** The patterns in `templates` that match no file. Absent if the checks must not look at the file system. */
+  readonly unmatchedPatterns?: readonly string[]
   /** Whether to look for hints, too. */
   readonly hasHints?: boolean
   /** The checks end after this many warnings. */

@@ -137,7 +137,7 @@ receivers:
   [
     "a severity that PagerDuty's newer API does not have",
     'route: {receiver: a}\nreceivers: [{name: a, pagerduty_configs: [{routing_key: k, severity: high}, {service_key: k, severity: high}]}]',
-    '2:70: PagerDuty refuses every event with this severity. Write critical, error, warning or info.',
+    '2:70: PagerDuty does not know this severity, so Tocsin has to replace it in every event. Write critical, error, warning or info.',
   ],
   [
     'line breaks in headers',
@@ -277,6 +277,19 @@ const templates: readonly Row[] = [
     'a template that is not defined',
     inSlack(`'{{ template "team.title" . }}'`),
     '7:25: this template fails: template "team.title" not defined. Define it with {{ define "team.title" }} in a file that templates refers to.',
+  ],
+  [
+    'a template whose name is like that of a built-in file',
+    inSlack(`'{{ template "email.html" . }}'`),
+    '7:25: this template fails: template "email.html" not defined. Define it with {{ define "email.html" }} in a file that templates refers to.',
+  ],
+  [
+    'a template whose folder is missing',
+    `${inSlack(`'{{ template "team.title" . }}'`)}templates: [own.tmpl, /nowhere/*.tmpl]\n`,
+    expect.stringMatching(
+      /not defined. No file matches \/nowhere\/\*.tmpl in templates. Relative paths start at/,
+    ) as string,
+    expect.stringContaining('there is no file that matches') as string,
   ],
   [
     'a misspelled default template',

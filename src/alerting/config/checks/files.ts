@@ -82,10 +82,17 @@ async function whyUnreadable(path: string, mode = constants.R_OK): Promise<strin
   }
 }
 
+/** Returns the patterns that match no file. */
+export async function findUnmatched(patterns: readonly string[]): Promise<readonly string[]> {
+  const unmatched: string[] = []
+  for (const pattern of patterns) if (pattern !== '' && (await glob(pattern)).length === 0) unmatched.push(pattern)
+  return unmatched
+}
+
 export async function* checkTemplatePatterns(checked: CheckedConfig): AsyncGenerator<Finding> {
-  const { config, decoded, context, isForStart } = checked
+  const { config, decoded, context, isForStart, unmatchedPatterns = [] } = checked
   for (const [index, pattern] of config.templates.entries()) {
-    if (pattern === '' || (await glob(pattern)).length > 0) continue
+    if (!unmatchedPatterns.includes(pattern)) continue
     if (!isForStart && (await glob(dirname(pattern))).length === 0) continue
     yield {
       range: context.positionOfItem(decoded, 'templates', index).range,

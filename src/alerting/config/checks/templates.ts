@@ -1,5 +1,5 @@
-// Renders the templates of the configuration with sample data. A template that fails keeps its notification from being
-// sent, so without this check the mistake would become known when an alert is missed.
+// Renders the templates of the configuration with sample data. Without this check, a template that fails would become
+// known during an outage.
 
 import type { Struct } from '../../../formats/go/value/value.ts'
 import type { AlertStatus } from '../../../model/alert.ts'
@@ -50,7 +50,7 @@ export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Fi
     yield {
       range: rangeIn(node, error.message, context),
       message: `this template fails${status === 'resolved' ? ' when all alerts are resolved' : ''}: ${reason}`,
-      hint: templateHint(reason, config.templateSet),
+      hint: templateHint(reason, config.templateSet, checked.unmatchedPatterns),
     }
   }
 }

@@ -1,5 +1,5 @@
-// Finds values without templates with which an integration can never send. Alertmanager loads them too, and then fails
-// at each notification.
+// Finds values without templates that a service never accepts. Alertmanager loads them too, and then fails at each
+// notification.
 
 import { parseAddressList } from '../../../integrations/email/address.ts'
 import { portNumber } from '../../../integrations/smtp/port-number.ts'
@@ -137,7 +137,7 @@ function severityProblem(text: string, entry: object): Problem | undefined {
   const isOlderApi = ['serviceKey', 'serviceKeyFile'].some((key) => Reflect.get(entry, key))
   if (isOlderApi || /^(?:critical|error|warning|info)$/i.test(text)) return undefined
   return {
-    message: 'PagerDuty refuses every event with this severity',
+    message: 'PagerDuty does not know this severity, so Tocsin has to replace it in every event',
     hint: 'Write critical, error, warning or info.',
   }
 }

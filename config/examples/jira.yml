@@ -21,5 +21,5 @@ receivers:
         reopen_duration: 1w
         wont_fix_resolution: Won't Do
         fields:
-          # Custom fields, by id. Strings in their values are templates.
-          customfield_10000: {value: '{{ .CommonLabels.severity }}'}
+          # Custom fields, by id. Strings in their values are templates. A list of options needs a value even if the alerts differ.
+          customfield_10000: {value: '{{ or .CommonLabels.severity "other" }}'}

@@ -10,8 +10,10 @@ receivers:
     opsgenie_configs:
       - api_key_file: /etc/tocsin/secrets/opsgenie-key
         api_url: https://api.atlassian.com/jsm/ops/integration/
-        priority: '{{ if eq .CommonLabels.severity "critical" }}P1{{ else }}P3{{ end }}'
+        # One critical alert is enough. .CommonLabels.severity would be empty next to a warning.
+        priority: '{{ $p := "P3" }}{{ range .Alerts.Firing }}{{ if eq .Labels.severity "critical" "page" }}{{ $p = "P1" }}{{ end }}{{ end }}{{ $p }}'
         tags: '{{ .CommonLabels.team }},prometheus'
         responders:
-          - {type: team, name: '{{ .CommonLabels.team }}'}
+          # The type teams takes a list of names, which may be empty.
+          - {type: teams, name: '{{ .CommonLabels.team }}'}
           - {type: schedule, name: on-call}

@@ -4,10 +4,21 @@ global:
 route:
   receiver: pagerduty
   group_by: [alertname, cluster]
+  routes:
+    # Alerts such as Watchdog always fire, so their incident would never close.
+    - { receiver: nobody, matchers: [severity="none"] }
 receivers:
+  - name: nobody
   - name: pagerduty
     pagerduty_configs:
       - routing_key_file: /etc/tocsin/secrets/pagerduty-key
-        severity: '{{ if .CommonLabels.severity }}{{ .CommonLabels.severity }}{{ else }}error{{ end }}'
+        # PagerDuty knows only these four values. The worst firing alert decides, because the alerts of a group can differ.
+        severity: |-
+          {{ $worst := "info" }}
+          {{- range .Alerts.Firing }}
+            {{- if or (eq .Labels.severity "critical" "page") (eq $worst "critical") }}{{ $worst = "critical" }}
+            {{- else if or (not (eq .Labels.severity "warning" "info")) (eq $worst "error") }}{{ $worst = "error" }}
+            {{- else if eq .Labels.severity "warning" }}{{ $worst = "warning" }}{{ end }}
+          {{- end }}{{ $worst }}
         class: '{{ .CommonLabels.alertname }}'
         component: '{{ .CommonLabels.job }}'

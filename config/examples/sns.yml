@@ -13,4 +13,5 @@ receivers:
           access_key: AKIAEXAMPLE
           secret_key: an-example-of-a-secret-key
         attributes:
-          severity: '{{ or .CommonLabels.severity "none" }}'
+          # For filter policies. A group with one critical alert is critical, whatever else is in it.
+          severity: '{{ $s := or .CommonLabels.severity "other" }}{{ range .Alerts }}{{ if eq .Labels.severity "critical" }}{{ $s = "critical" }}{{ end }}{{ end }}{{ $s }}'

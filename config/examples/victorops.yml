@@ -9,6 +9,12 @@ receivers:
     victorops_configs:
       - api_key_file: /etc/tocsin/secrets/victorops-key
         routing_key: '{{ or .CommonLabels.team "everybody" }}'
-        message_type: '{{ .CommonLabels.severity | toUpper }}'
+        # The worst firing alert decides. .CommonLabels.severity would be empty for a warning next to an info.
+        message_type: |-
+          {{ $worst := "INFO" }}
+          {{- range .Alerts.Firing }}
+            {{- if or (not (eq .Labels.severity "warning" "info")) (eq $worst "CRITICAL") }}{{ $worst = "CRITICAL" }}
+            {{- else if eq .Labels.severity "warning" }}{{ $worst = "WARNING" }}{{ end }}
+          {{- end }}{{ $worst }}
         custom_fields:
           cluster: '{{ .CommonLabels.cluster }}'

@@ -115,6 +115,8 @@ export interface RequestInput<C> {
   readonly now: Instant
   /** Reports the fingerprints of the alerts that a text with a limit has room for. */
   readonly reportFitting?: ((fingerprints: readonly string[]) => void) | undefined
+  /** Reports why a field of the message had to be repaired. The text names the option. */
+  readonly reportMistake?: ((error: string) => void) | undefined
   readonly render: Renderer
   readonly renderHtml: Renderer
   /**
@@ -174,6 +176,8 @@ export type SendResult =
       readonly after?: Duration
       /** True if the service has refused the login or the connection, and would refuse that of any other attempt. */
       readonly isClientRefused?: true
+      /** True if the response is not a clear rejection, so that a shorter version might be a duplicate. */
+      readonly mayHaveArrived?: true
     }
 
 /** Ends an attempt that cannot continue, for example because of a failing template or an unreadable file. */
@@ -193,8 +197,8 @@ export class IntegrationError extends Error {
 }
 
 /**
- * Renders a template with a notification's data. If the template fails, throws a TemplateError, and the notification
- * fails.
+ * Renders a template with a notification's data. Throws a TemplateError if the template fails. Integrations call it
+ * through `fieldRenderer`, which repairs such a field.
  */
 export type Renderer = (template: string, payload: Payload) => string
 

@@ -73,6 +73,8 @@ export type AttemptResult = SendResult & {
    * there are none.
    */
   readonly leftOut?: readonly Alert[]
+  /** Why fields of the message had to be repaired. The error or the problems of the result say so too. */
+  readonly mistakes?: readonly string[]
   /** True if `after` concerns only this group, because a template may give other groups another endpoint or login. */
   readonly isOwnPause?: true
 }
@@ -205,6 +207,8 @@ interface Observed {
   sent: Pick<HttpRequest, 'body' | 'secrets'>
   /** The fingerprints of the alerts that the message has room for. Undefined if no size limit was reached. */
   fitting?: ReadonlySet<string>
+  /** See `RequestInput.reportMistake`. A set, because some options are rendered several times. */
+  mistakes?: Set<string>
 }
 
 function registerMailServer<C extends EntryConfig, G, M>(
@@ -259,12 +263,21 @@ async function makeAttempt<C extends EntryConfig, G, M>(bound: Bound<C, G, M>, c
   const { trace, fitting, sent } = observed
   const { body, secrets: others = [] } = sent
   const payload = body && { payload: () => payloads.redact(body, [...secrets.read, ...others]) }
-  const redacted = secrets.redact(result)
+  const redacted = withMistakes(secrets.redact(result), observed)
   trace?.end(redacted)
   const leftOut = leftOutAlerts(call.delivery, fitting, entry.config.maxAlerts)
   // A file with a URL may contain a template too.
   const isOwnPause = 'after' in result && (service?.isTemplated || [...secrets.read].some(isTemplate))
   return { ...redacted, ...payload, ...(leftOut.length > 0 && { leftOut }), ...(isOwnPause && { isOwnPause }) }
+}
+
+/** Adds the mistakes in templates to a result. They may also be why the service has rejected the message. */
+function withMistakes(result: SendResult, observed: Observed): AttemptResult {
+  if (observed.mistakes === undefined) return result
+  const mistakes = Array.from(observed.mistakes, (error) => observed.secrets.redactText(error))
+  if (!result.sent) return { ...result, mistakes, error: [result.error, ...mistakes].join('; ') }
+  const problems = mistakes.map((error) => ({ reason: 'templateError' as const, error }))
+  return { ...result, mistakes, problems: [...(result.problems ?? []), ...problems] }
 }
 
 function leftOutAlerts(delivery: Delivery, fitting: Observed['fitting'], maxAlerts = 0): readonly Alert[] {
@@ -285,6 +298,9 @@ async function composeAndSend<C extends EntryConfig, G, M>(bound: Bound<C, G, M>
     now,
     reportFitting: (fingerprints) => {
       observed.fitting = new Set([...(observed.fitting ?? []), ...fingerprints])
+    },
+    reportMistake: (error) => {
+      observed.mistakes = (observed.mistakes ?? new Set()).add(error)
     },
     ...observed.secrets.guard(createRenderers({ now, budget })),
     readFile: async (...file) => observed.secrets.add(await readFile(...file)),
@@ -326,9 +342,10 @@ function transportsOf<C extends EntryConfig, G, M>(
 }
 
 /** Each service words a refused text differently. So any client error counts, unless it is about the URL or login. */
-function mayBeRefusedForItsText({ reason, error }: FailedAttempt, status: number): boolean {
+function mayBeRefusedForItsText({ reason, error, mayHaveArrived }: FailedAttempt, status: number): boolean {
   return (
     reason === 'clientError' &&
+    !mayHaveArrived &&
     ![402, 404, 405, 407, 408, 409, 410].includes(status) &&
     !/not[ _]found|archived|upgraded|_auth\b/i.test(error.slice(0, 200))
   )

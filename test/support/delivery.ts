@@ -38,8 +38,8 @@ export function deliveryOf(alerts: readonly Alert[], more: Partial<Notification>
 
 /** Makes one attempt. Returns its outcome without what was sent. */
 export async function attempt(integration: Integration, delivery: Delivery, signal: AbortSignal): Promise<SendResult> {
-  const { payload: _, leftOut: __, ...result } = await integration.send(delivery, signal)
-  return result as SendResult // The result of an attempt has only these two in addition.
+  const { payload: _, leftOut: __, mistakes: ___, ...result } = await integration.send(delivery, signal)
+  return result as SendResult // The result of an attempt has only these three in addition.
 }
 
 /** A notification without alerts for the receiver `team`, except for the given fields. */

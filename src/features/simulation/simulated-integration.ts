@@ -6,15 +6,12 @@ import {
   type IntegrationConfig,
   type IntegrationContext,
 } from '../../integrations/integration.ts'
-import type { CreateRenderers } from '../../integrations/rendering/renderers.ts'
 import type { SnsConfig } from '../../integrations/sns/schema.ts'
 import type { WebhookConfig } from '../../integrations/webhook/schema.ts'
 import { isResolvedAt } from '../../model/alert.ts'
 import type { Delivery } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { HttpResponse } from '../../platform/network/network.ts'
-import { secretsIn } from '../../platform/network/secrets/find-secrets.ts'
-import { redact } from '../../platform/network/secrets/redact.ts'
 import { Secret, secretStandIn } from '../../platform/schema/secret.ts'
 
 /** An attempt that a real server would have made. */
@@ -32,8 +29,8 @@ export interface SimulatedAttempt {
   /** Why it failed. Undefined if it succeeded. */
   readonly error: string | undefined
   /**
-   * The error that the configuration has caused, mostly by a template. The attempt may have succeeded nevertheless:
-   * like Alertmanager, some integrations then send their message without texts.
+   * The error that the configuration has caused, mostly by a template. The attempt may have succeeded nevertheless,
+   * with a repaired message.
    */
   readonly configError: string | undefined
 }
@@ -91,13 +88,8 @@ export function simulatedIntegration(
       const bodies: (string | Uint8Array)[] = []
       const secrets: string[] = []
       let isRefused = false
-      let templateError: string | undefined
-      const { createRenderers } = context
       const result = await buildIntegration(selfContained(integration), {
         ...context,
-        createRenderers: observeErrors(createRenderers, (message) => {
-          templateError ??= redact(message, secretsIn(integration.config))
-        }),
         readFile: async (option) => (option === 'chat_id_file' ? '1' : simulatedSecret),
         network: {
           accessToken: async () => simulatedSecret,
@@ -125,28 +117,11 @@ export function simulatedIntegration(
         bodies,
         secrets,
         error,
-        configError: (isRefused ? undefined : error) ?? templateError,
+        configError: (isRefused ? undefined : error) ?? result.mistakes?.join('; '),
       })
       return result
     },
     close: async () => {},
-  }
-}
-
-function observeErrors(create: CreateRenderers, onError: (message: string) => void): CreateRenderers {
-  const observed =
-    <P extends unknown[], R>(render: (...parameters: P) => R) =>
-    (...parameters: P): R => {
-      try {
-        return render(...parameters)
-      } catch (error) {
-        onError((error as Error).message)
-        throw error
-      }
-    }
-  return (options) => {
-    const { render, renderHtml, writeHtml } = create(options)
-    return { render: observed(render), renderHtml: observed(renderHtml), writeHtml: observed(writeHtml) }
   }
 }
 

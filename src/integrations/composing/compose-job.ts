@@ -88,6 +88,7 @@ async function compose(
   if (entry === undefined || definition === undefined) throw new Error('the configuration lacks the integration')
   const secrets = new AttemptSecrets(entry.config)
   const fitting: (readonly string[])[] = []
+  const mistakes: string[] = []
   try {
     const message = await definition.compose({
       delivery: fromCloneableDelivery(input.delivery, alerts),
@@ -95,10 +96,11 @@ async function compose(
       externalURL,
       now,
       reportFitting: (fingerprints) => void fitting.push(fingerprints),
+      reportMistake: (error) => void mistakes.push(error),
       ...secrets.guard(createRenderers({ now, budget: budgetFor(alerts) })),
       readFile: async (...parameters) => secrets.add(await readFile(...parameters)),
     })
-    return { message, fitting }
+    return { message, fitting, mistakes }
   } catch (error) {
     if (!(error instanceof IntegrationError)) throw error
     const { message, retry, reason } = error

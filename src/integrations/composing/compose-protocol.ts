@@ -26,8 +26,12 @@ export interface ComposeInput {
 
 /** The message, the labels of the route, or the IntegrationError that `compose` has thrown. */
 export type ComposeOutput =
-  /** `fitting` has the calls of `RequestInput.reportFitting`. */
-  | { readonly message: unknown; readonly fitting: readonly (readonly string[])[] }
+  /** `fitting` and `mistakes` have the calls of `reportFitting` and `reportMistake` in RequestInput. */
+  | {
+      readonly message: unknown
+      readonly fitting: readonly (readonly string[])[]
+      readonly mistakes: readonly string[]
+    }
   | { readonly routeLabels: CloneableRouteLabels }
   | { readonly error: { readonly message: string; readonly retry: boolean; readonly reason: FailureReason } }
 

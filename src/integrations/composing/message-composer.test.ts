@@ -49,16 +49,19 @@ function composing(yaml: string, runJob = runInWorker) {
       return runJob(input, options)
     },
   })
+  const mistakes: string[] = []
   const inputOf = (delivery: Delivery, budget: Budget) => ({
     delivery,
     config: entry.config,
     externalURL: 'http://am',
     now: 5,
+    reportMistake: (error: string) => void mistakes.push(error),
     ...createRenderers({ now: 5, budget }),
     readFile: readOptionFile,
   })
   return {
     jobs,
+    mistakes,
     composer,
     compose: (delivery: Delivery, signal = new AbortController().signal) =>
       composer.compose(definition, entry, (budget) => inputOf(delivery, budget), signal),
@@ -94,10 +97,25 @@ function readable(message: unknown): unknown {
 
 test('the template that has failed in a worker thread is reported with the message', async () => {
   const entry = '{api_url: "http://h", text: "{{ .Nothing }}"}'
-  const { compose, jobs } = composing(`{route: {receiver: r}, receivers: [{name: r, slack_configs: [${entry}]}]}`)
-  expect(await compose(deliveryTo(250))).toMatchObject({ problems: [{ reason: 'templateError' }] })
+  const { compose, jobs, mistakes } = composing(
+    `{route: {receiver: r}, receivers: [{name: r, slack_configs: [${entry}]}]}`,
+  )
+  expect(await compose(deliveryTo(250))).toMatchObject({ attachment: { text: expect.stringContaining('host-249') } })
+  expect(mistakes).toEqual([expect.stringMatching(/^the template of text failed/)])
   expect(jobs).toHaveLength(1)
 })
+
+test.each(['slack_configs: [{api_url', 'discord_configs: [{webhook_url'])(
+  'a template that is only too slow for the main thread is not repaired: %s',
+  async (start) => {
+    const title = JSON.stringify('{{ match "(a?){300}a{300}" (index .Alerts 0).Annotations.summary }}')
+    const yaml = `{route: {receiver: r}, receivers: [{name: r, ${start}: "http://h", title: ${title}}]}]}`
+    const { compose, jobs, mistakes } = composing(yaml)
+    await compose(deliveryTo(1))
+    expect(jobs).toHaveLength(1)
+    expect(mistakes).toEqual([])
+  },
+)
 
 describe('a message is composed', () => {
   test('in the main thread if it is cheap, even for 200 alerts', async () => {

@@ -79,7 +79,14 @@ export class MessageComposer implements Composer {
     const { alerts } = input.delivery
     if (alerts.length <= maxAlertsInPlace && sizeOfAlerts(alerts, maxSizeInPlace) <= maxSizeInPlace) {
       try {
-        const message = await definition.compose(input)
+        const message = await definition.compose({
+          ...input,
+          // A template that has only used up this small budget is no mistake. The worker thread renders it again.
+          reportMistake(error) {
+            if (budget.isExceeded) throw new IntegrationError(error)
+            input.reportMistake?.(error)
+          },
+        })
         if (!budget.isExceeded) return message
       } catch (error) {
         if (!budget.isExceeded) throw error
@@ -132,7 +139,7 @@ export class MessageComposer implements Composer {
 
   async #composeInWorker(
     entry: IntegrationConfig,
-    { delivery, externalURL, now, readFile, reportFitting }: RequestInput<unknown>,
+    { delivery, externalURL, now, readFile, reportFitting, reportMistake }: RequestInput<unknown>,
     signal: AbortSignal,
   ): Promise<unknown> {
     const index = this.#options.entries.indexOf(entry)
@@ -148,6 +155,7 @@ export class MessageComposer implements Composer {
     if ('error' in output) throw new IntegrationError(output.error.message, output.error)
     if (!('message' in output)) return undefined
     for (const fingerprints of output.fitting) reportFitting?.(fingerprints)
+    for (const error of output.mistakes) reportMistake?.(error)
     return output.message
   }
 

@@ -8,8 +8,9 @@ import { overHttp } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
 import { appendQuery } from '../http/request-url.ts'
 import { readWebhookUrl } from '../http/webhook-url.ts'
+import { fieldRenderer } from '../rendering/field-renderer.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
-import { optionRenderer, renderRunes } from '../rendering/option-renderer.ts'
+import { renderRunes } from '../rendering/option-renderer.ts'
 import { moodOf, payloadOf } from '../rendering/payload.ts'
 import { renderWithin } from '../rendering/render-within.ts'
 import { codePoints } from '../rendering/truncate.ts'
@@ -31,14 +32,14 @@ export const discord = defineIntegration({
 export async function discordRequest(input: RequestInput<DiscordConfig>): Promise<HttpRequest> {
   const { config } = input
   const payload = { ...payloadOf(input), markup: markups.discord }
-  const render = optionRenderer(input, payload)
-  const title = renderRunes(render, ['title', config.title], maxLength.title)
+  const render = fieldRenderer(input, payload)
+  const title = renderRunes(render.text, ['title', config.title], maxLength.title)
   const description = renderWithin(input, payload, {
     option: 'message',
     template: config.message,
     limit: codePoints(maxLength.message),
   })
-  const content = renderRunes(render, ['content', config.content], maxLength.content)
+  const content = renderRunes(render.text, ['content', config.content], maxLength.content)
   return postJson(withWait(await readWebhookUrl(input)), {
     content,
     embeds: [{ title, description, color: colors[moodOf(payload)] }],

@@ -79,9 +79,7 @@ describe('an invalid mail is neither sent nor retried', () => {
   test.each([
     [{ from: '{{ fail }}' }, 'the template of from failed: template: :1: no'],
     [{ to: '{{ fail }}' }, 'the template of to failed: template: :1: no'],
-    [{ headers: { Subject: '{{ fail }}' } }, 'the template of the header Subject failed: template: :1: no'],
-    [{ text: '{{ fail }}' }, 'the template of text failed: template: :1: no'],
-    [{ html: '{{ fail }}' }, 'the template of html failed: template: :1: no'],
+    [{ headers: { Cc: '{{ fail }}' } }, 'the template of the header Cc failed: template: :1: no'],
     [{ from: 'a@x, b@x' }, 'from must contain exactly one address, and contains 2'],
     [{ from: 'undisclosed-recipients:;' }, 'from must contain exactly one address, and contains 0'],
     [{ to: '@example.org' }, expect.stringMatching(/^the part of to before the @ is empty .*group_by$/)],

@@ -19,11 +19,13 @@ import {
   type SendResult,
 } from '../contract.ts'
 import type { MailCredentials, MailServer, OutgoingMail, RefusedRecipient } from '../mail.ts'
+import { builtInList } from '../rendering/built-in-text.ts'
+import { fieldRenderer, repairing } from '../rendering/field-renderer.ts'
 import { reportLeftOut } from '../rendering/fit-outline.ts'
 import { emptyOptionMessage, namingOption, optionRenderer } from '../rendering/option-renderer.ts'
 import { type Payload, payloadOf } from '../rendering/payload.ts'
 import { type Address, parseAddressList } from './address.ts'
-import { composeMail, type MailMetadata, mailHeaders, threadId } from './message.ts'
+import { addressHeader, composeMail, type MailMetadata, mailHeaders, threadId, type WriteBody } from './message.ts'
 import { defaultHtml, type EmailConfig, emailConfig } from './schema.ts'
 import { inheritSmtp, smtpGlobals } from './smtp-globals.ts'
 
@@ -112,7 +114,9 @@ function serverWithTokens(input: MailServerInput<EmailConfig>): MailServer {
 /** The text part of a readable mail. Beside the user's own HTML, it would say something else. */
 const readableText = '{{ template "tocsin.message" . }}'
 
-/** Renders the mail for a notification. Throws an IntegrationError if a template fails or an address is invalid. */
+/**
+ * Renders the mail for a notification. Throws an IntegrationError if an address is invalid or its template fails.
+ */
 export function buildMail(input: RequestInput<EmailConfig>, metadata: MailMetadata): OutgoingMail {
   const { config, delivery } = input
   const payload = withLinkToAlerts(payloadOf(input))
@@ -130,21 +134,36 @@ export function buildMail(input: RequestInput<EmailConfig>, metadata: MailMetada
   if (sender === undefined || from.length > 1)
     throw new IntegrationError(`from must contain exactly one address, and contains ${from.length}`)
   const to = parseAddresses('to', render('to', config.to))
+  const thread = threadId(delivery.notification.groupKey, config.threading, metadata)
+  const headers = renderHeaders(input, { ...payload, isInThread: thread !== undefined })
+  const plain = text && (repairing(payload, () => render('text', text)) ?? builtInList(payload))
+  const mailWith = (writeBody: WriteBody): OutgoingMail['data'] =>
+    composeMail(
+      {
+        headers,
+        thread,
+        text: text === '' ? undefined : (write) => write(plain),
+        html: html === '' ? undefined : writeBody,
+      },
+      metadata,
+    )
+  // The HTML is encoded while it is rendered, so after a failure the whole mail is composed again.
+  const data = repairing(payload, () => mailWith(writeHtml)) ?? mailWith((write) => write(builtInList(inHtml)))
+  return { from: sender, to, data }
+}
+
+/** A header other than the subject and the addresses is left out if its template fails. */
+function renderHeaders(input: RequestInput<EmailConfig>, payload: Payload): ReadonlyMap<string, string> {
+  const render = fieldRenderer(input, payload)
   // RFC 3834: an out-of-office reply does not answer it.
   const headers = new Map(payload.isReadable ? [['Auto-Submitted', 'auto-generated']] : [])
-  const thread = threadId(delivery.notification.groupKey, config.threading, metadata)
-  const renderHeader = optionRenderer(input, { ...payload, isInThread: thread !== undefined })
-  for (const [name, value] of mailHeaders(config)) headers.set(name, renderHeader(`the header ${name}`, value))
-  const data = composeMail(
-    {
-      headers,
-      thread,
-      text: text === '' ? undefined : (write) => write(render('text', text)),
-      html: html === '' ? undefined : writeHtml,
-    },
-    metadata,
-  )
-  return { from: sender, to, data }
+  for (const [name, template] of mailHeaders(input.config)) {
+    const renderHeader = (): string =>
+      (name === 'Subject' ? render.text : render.strict)(`the header ${name}`, template)
+    const value = addressHeader.test(name) ? renderHeader() : repairing(payload, renderHeader)
+    if (value !== undefined) headers.set(name, value)
+  }
+  return headers
 }
 
 /** Other messages link to the web page only if they lack room. A notice has a link of its own. */

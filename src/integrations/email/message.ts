@@ -15,7 +15,7 @@ import type { EmailConfig } from './schema.ts'
 const defaultSubject = '{{ template "email.default.subject" . }}'
 
 /** The canonical names of the headers with addresses (RFC 5322, 3.6; RFC 8098, 2.1). */
-const addressHeader = /^(?:(?:Resent-)?(?:From|Sender|To|Cc|Bcc)|Reply-To|Disposition-Notification-To)$/
+export const addressHeader = /^(?:(?:Resent-)?(?:From|Sender|To|Cc|Bcc)|Reply-To|Disposition-Notification-To)$/
 
 /** In octets, without CRLF. Servers refuse or break longer lines (RFC 5322, 2.1.1). */
 const maxLineLength = 998

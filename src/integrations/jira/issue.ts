@@ -9,13 +9,15 @@ import { markups } from '../../model/message/markup.ts'
 import { minute } from '../../model/time/instant.ts'
 import { IntegrationError, type RequestInput } from '../contract.ts'
 import { joinUrl } from '../http/request-url.ts'
+import { builtInList } from '../rendering/built-in-text.ts'
+import { type FieldRenderer, fieldRenderer, repairing } from '../rendering/field-renderer.ts'
 import { groupHash } from '../rendering/group-hash.ts'
-import type { RenderOption } from '../rendering/option-renderer.ts'
 import type { Payload } from '../rendering/payload.ts'
 import { renderTree } from '../rendering/render-tree.ts'
-import { renderWithin } from '../rendering/render-within.ts'
+import { fitList, renderWithin } from '../rendering/render-within.ts'
 import { codePoints, codeUnits, truncateRunes } from '../rendering/truncate.ts'
 import { atlassianDocument } from './atlassian-document.ts'
+import type { IssueText } from './issue-text.ts'
 import type { JiraConfig } from './schema.ts'
 
 /** Jira's limits, in characters. */
@@ -26,7 +28,7 @@ export interface IssueSource {
   readonly input: RequestInput<unknown>
   readonly config: JiraConfig
   readonly payload: Payload
-  readonly render: RenderOption
+  readonly render: FieldRenderer
 }
 
 export interface SearchRequest {
@@ -46,7 +48,7 @@ export function searchRequest({ config, payload, render }: IssueSource): SearchR
     // In JQL, `!=` does not match issues without a resolution, so `is EMPTY` has to include them.
     ...(wontFixResolution === '' ? [] : [`(resolution is EMPTY or resolution != ${goQuote(wontFixResolution)})`]),
     canReopen ? `(resolutiondate is EMPTY OR resolutiondate >= -${minutes}m)` : 'statusCategory != Done',
-    `project=${goQuote(render('project', config.project))}`,
+    `project=${goQuote(render.strict('project', config.project))}`,
     `labels=${goQuote(groupLabel(payload))}`,
   ]
   const jql = `${conditions.join(' and ')} order by status ASC,resolutiondate DESC`
@@ -64,51 +66,97 @@ export interface IssueFields {
   readonly ofUpdate: Fields
 }
 
-/** Returns the fields of an issue. The configured `fields` replace other fields of the same name. */
+/**
+ * Returns the fields of an issue. The configured `fields` replace other fields of the same name. One whose template
+ * fails is left out, because Jira may expect a number or an option there.
+ */
 export function issueFields(source: IssueSource): IssueFields {
   const { config, payload, render } = source
-  const priority = render('priority', config.priority)
-  const labels = config.labels.map((label) => render('labels', label))
-  const summary = truncateRunes(render('summary', config.summary.template), maxSummaryLength)
-  const description = issueDescription(source)
+  const priority = render.optional('priority', config.priority)
+  const labels = config.labels.flatMap((label) => repairing(payload, () => render.strict('labels', label)) ?? [])
+  const summary = renderIssueText(source, config.summary, issueSummary)
+  const description = renderIssueText(source, config.description, issueDescription)
   const fields = {
-    project: { key: render('project', config.project) },
-    issuetype: byName(render('issue_type', config.issueType)),
+    project: { key: render.strict('project', config.project) },
+    issuetype: byName(render.strict('issue_type', config.issueType)),
     labels: [...labels, groupLabel(payload)].sort(compareUtf8),
     ...(priority !== '' && { priority: byName(priority) }),
   }
   const ofUpdate = {
-    ...(config.summary.enableUpdate !== false && { summary }),
-    ...(description !== undefined && config.description.enableUpdate !== false && { description }),
+    ...(summary.isUpdated && { summary: summary.value }),
+    ...(description.value !== undefined && description.isUpdated && { description: description.value }),
   }
-  const ofNewIssue = { summary, ...(description !== undefined && { description }) }
+  const ofNewIssue = {
+    summary: summary.value,
+    ...(description.value !== undefined && { description: description.value }),
+  }
   // This object has no prototype, because a field may be named __proto__.
   const configured: Record<string, JsonValue> = Object.create(null)
   // The cast is safe, because the schema's anyMap accepts only maps with text keys.
-  for (const [name, value] of Object.entries(config.fields.json as Fields))
-    configured[name] = renderTree(value, (text) => render(`fields.${name}`, text))
+  for (const [name, tree] of Object.entries(config.fields.json as Fields)) {
+    const value = repairing(payload, () => renderTree(tree, (text) => render.strict(`fields.${name}`, text)))
+    if (value !== undefined) configured[name] = value
+  }
   return {
     ofNewIssue: { ...fields, ...ofNewIssue, ...configured },
     ofUpdate: { ...fields, ...ofUpdate, ...configured },
   }
 }
 
+/**
+ * Renders the summary or the description, and says whether an update sends it. If only the resolution has to be
+ * repaired, the issue keeps the text that explains the outage.
+ */
+function renderIssueText<T>(
+  source: IssueSource,
+  { enableUpdate }: IssueText,
+  render: (source: IssueSource) => T,
+): { readonly value: T; readonly isUpdated: boolean } {
+  let isRepaired = false
+  const reportMistake = (error: string): void => {
+    isRepaired = true
+    source.payload.reportMistake?.(error)
+  }
+  const value = render({ ...source, payload: { ...source.payload, reportMistake } })
+  return { value, isUpdated: enableUpdate !== false && !(isRepaired && source.payload.status === 'resolved') }
+}
+
+function issueSummary({ input, config, payload }: IssueSource): string {
+  const render = fieldRenderer(input, payload)
+  // `fields` may have the real summary.
+  const renderSummary = Object.hasOwn(config.fields.json as Fields, 'summary') ? render.text : render.required
+  return truncateRunes(renderSummary('summary', config.summary.template), maxSummaryLength)
+}
+
 /** Returns the description, or undefined if it is empty. API v2 expects a text, and API v3 a JSON document. */
 function issueDescription({ input, config, payload }: IssueSource): JsonValue | undefined {
-  const text = renderWithin(input, isV3(config) ? payload : { ...payload, markup: markups.jiraWiki }, {
+  const field = {
     option: 'description',
     template: config.description.template,
     limit: codePoints(maxDescriptionLength),
-    // In API v3, the limit also counts the JSON around each line of a document.
-    outlineLimit: codeUnits(isV3(config) ? maxDescriptionLength / 4 : maxDescriptionLength),
-  })
-  if (!isV3(config)) return text === '' ? undefined : text
-  const trimmed = text.trim()
-  if (trimmed === '') return undefined
+  }
+  if (!isV3(config))
+    return (
+      renderWithin(
+        input,
+        { ...payload, markup: markups.jiraWiki },
+        { ...field, outlineLimit: codeUnits(maxDescriptionLength) },
+      ) || undefined
+    )
+  // In API v3, the limit also counts the JSON around each line of a document.
+  const outlineLimit = codeUnits(maxDescriptionLength / 4)
+  const document = repairing(payload, () => ({
+    value: documentOf(fitList(input, payload, { ...field, outlineLimit }).trim(), payload),
+  }))
+  return document ? document.value : atlassianDocument(builtInList(payload, outlineLimit))
+}
+
+function documentOf(text: string, { isReadable }: Payload): JsonValue | undefined {
+  if (text === '') return undefined
   try {
-    return JSON.parse(trimmed)
+    return JSON.parse(text)
   } catch {
-    if (payload.isReadable && !/^\{\s*"/.test(trimmed)) return atlassianDocument(trimmed)
+    if (isReadable && !/^\{\s*"/.test(text)) return atlassianDocument(text)
     throw new IntegrationError('the description is not JSON, which API v3 requires')
   }
 }

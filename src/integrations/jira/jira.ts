@@ -10,7 +10,7 @@ import { classifyByStatus, explained } from '../http/classify-response.ts'
 import { sendOnce } from '../http/over-http.ts'
 import { joinUrl } from '../http/request-url.ts'
 import { type Deferred, deferError, unwrapDeferred } from '../rendering/deferred.ts'
-import { optionRenderer } from '../rendering/option-renderer.ts'
+import { fieldRenderer } from '../rendering/field-renderer.ts'
 import { payloadOf } from '../rendering/payload.ts'
 import { jiraGlobals } from './globals.ts'
 import { type IssueFields, issueFields, type SearchRequest, searchRequest } from './issue.ts'
@@ -48,7 +48,7 @@ interface JiraMessage {
 
 function compose(input: RequestInput<JiraConfig>): JiraMessage {
   const payload = payloadOf(input)
-  const source = { input, config: input.config, payload, render: optionRenderer(input, payload) }
+  const source = { input, config: input.config, payload, render: fieldRenderer(input, payload) }
   return {
     isFiring: payload.status === 'firing',
     search: searchRequest(source),

@@ -9,7 +9,7 @@ import { classifyTeamsResponse } from '../http/classify-teams-response.ts'
 import { overHttp } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
 import { readWebhookUrl } from '../http/webhook-url.ts'
-import { optionRenderer } from '../rendering/option-renderer.ts'
+import { fieldRenderer } from '../rendering/field-renderer.ts'
 import { moodOf, payloadOf } from '../rendering/payload.ts'
 import { renderWithin } from '../rendering/render-within.ts'
 import { bytesInJson, roomIn, truncateTo } from '../rendering/truncate.ts'
@@ -34,9 +34,9 @@ export const msteams = defineIntegration({
 export async function msteamsRequest(input: RequestInput<MsteamsConfig>): Promise<HttpRequest> {
   const { config } = input
   const payload = payloadOf(input)
-  const render = optionRenderer(input, payload)
+  const render = fieldRenderer(input, payload)
   const renderShort = (option: string, template: string): string =>
-    truncateTo(render(option, template), roomIn(String, maxMessageBytes / 4))
+    truncateTo(render.text(option, template), roomIn(String, maxMessageBytes / 4))
   const title = renderShort('title', config.title)
   const summary = renderShort('summary', config.summary)
   const cardWith = (text: string): JsonValue => ({

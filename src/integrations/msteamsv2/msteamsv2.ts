@@ -10,8 +10,8 @@ import { classifyTeamsResponse } from '../http/classify-teams-response.ts'
 import { overHttp } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
 import { readWebhookUrl } from '../http/webhook-url.ts'
+import { fieldRenderer } from '../rendering/field-renderer.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
-import { optionRenderer } from '../rendering/option-renderer.ts'
 import { moodOf, payloadOf } from '../rendering/payload.ts'
 import { renderWithin } from '../rendering/render-within.ts'
 import { bytesInJson, roomIn, truncateRunes, truncateTo } from '../rendering/truncate.ts'
@@ -49,23 +49,25 @@ export function inheritProxy(
 export async function msteamsv2Request(input: RequestInput<Msteamsv2Config>): Promise<HttpRequest> {
   const { config } = input
   const payload = { ...payloadOf(input), markup: markups.teams }
-  const render = optionRenderer(input, payload)
+  const render = fieldRenderer(input, payload)
   const max = maxMessageBytes * 0.75
   const limit = { max, sizeOf: (text: string) => Buffer.byteLength(JSON.stringify(elementsOf(text))) }
   // The user's own templates are Markdown.
   const mayBeRuns = payload.isReadable && !payload.isShort && config.text === defaultText
-  const asRuns = mayBeRuns ? render('text', config.text, { limit, markup: marked }) : ''
+  const asRuns = mayBeRuns ? render.text('text', config.text, { limit, markup: marked }) : ''
   const isRuns = isMarked(asRuns)
   const isTitleRuns = isRuns && config.title === defaultTitle
   const titleMedium = isTitleRuns ? { markup: marked } : undefined
-  const title = truncateTo(render('title', config.title, titleMedium), roomIn(String, maxMessageBytes / 4))
+  const title = truncateTo(render.text('title', config.title, titleMedium), roomIn(String, maxMessageBytes / 4))
   const color = colors[moodOf(payload)]
   const heading = isTitleRuns
     ? { type: 'RichTextBlock', inlines: runsOf(title, { weight: 'Bolder', size: 'Medium', color }) }
     : { type: 'TextBlock', text: title, weight: 'Bolder', size: 'Medium', wrap: true, style: 'heading', color }
   // Without it, a locked phone shows only "Sent a card". Which member Teams takes depends on how the workflow posts the
   // card.
-  const summary = payload.isReadable ? truncateRunes(render('title', config.title, { markup: markups.plain }), 250) : ''
+  const summary = payload.isReadable
+    ? truncateRunes(render.text('title', config.title, { markup: markups.plain }), 250)
+    : ''
   const messageWith = (text: string): JsonValue => {
     const content = {
       $schema: 'http://adaptivecards.io/schemas/adaptive-card.json',

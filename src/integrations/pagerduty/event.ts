@@ -5,10 +5,13 @@ import { goJson, type JsonValue } from '../../formats/go/json.ts'
 import { reportIfBug } from '../../platform/bug-reports.ts'
 import type { HttpRequest } from '../../platform/network/network.ts'
 import { IntegrationError, type RequestInput } from '../contract.ts'
+import { builtInLine } from '../rendering/built-in-text.ts'
+import { type FieldRenderer, fieldRenderer, repairing } from '../rendering/field-renderer.ts'
 import { groupHash } from '../rendering/group-hash.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
-import { emptyOptionMessage, optionRenderer, type RenderOption } from '../rendering/option-renderer.ts'
+import { emptyOptionMessage } from '../rendering/option-renderer.ts'
 import { type Payload, payloadOf } from '../rendering/payload.ts'
+import { type PriorityScale, renderPriority } from '../rendering/render-priority.ts'
 import { renderTree } from '../rendering/render-tree.ts'
 import { truncateRunes } from '../rendering/truncate.ts'
 import type { PagerdutyConfig } from './schema.ts'
@@ -25,6 +28,12 @@ const oversizeNotice = {
   error: 'Custom details have been removed because the original event exceeds the maximum size of 512KB',
 }
 
+/** The severities of Events API v2. */
+const severities: PriorityScale = {
+  valid: ['critical', 'error', 'warning', 'info'],
+  byLevel: { critical: 'critical', warning: 'warning', other: 'error', info: 'info' },
+}
+
 /** Whether events are sent to Events API v1. */
 export function usesV1(config: PagerdutyConfig): boolean {
   return config.serviceKey !== undefined || config.serviceKeyFile !== ''
@@ -33,7 +42,7 @@ export function usesV1(config: PagerdutyConfig): boolean {
 export async function pagerdutyRequest(input: RequestInput<PagerdutyConfig>): Promise<HttpRequest> {
   const { config } = input
   const payload = payloadOf(input)
-  const render = optionRenderer(input, payload)
+  const render = fieldRenderer(input, payload)
   const v1 = usesV1(config)
   const key = v1 ? await renderServiceKey(input, render) : await renderRoutingKey(input, render)
   const event = { config, payload, render, key }
@@ -43,7 +52,7 @@ export async function pagerdutyRequest(input: RequestInput<PagerdutyConfig>): Pr
     headers: { 'Content-Type': 'application/json' },
     body: eventWithinLimit(
       v1 ? v1Event(event) : v2Event(event),
-      renderDetails(config.details, render),
+      renderDetails(event),
       readableDetails(payload, render),
     ),
     secrets: [key],
@@ -53,7 +62,7 @@ export async function pagerdutyRequest(input: RequestInput<PagerdutyConfig>): Pr
 interface Event {
   readonly config: PagerdutyConfig
   readonly payload: Payload
-  readonly render: RenderOption
+  readonly render: FieldRenderer
   readonly key: string
 }
 
@@ -64,17 +73,19 @@ type AddDetails = (details: Details) => JsonValue
 
 function v1Event({ config, payload, render, key }: Event): AddDetails {
   const isTrigger = payload.status === 'firing'
+  // Only a trigger needs a description.
+  const renderDescription = isTrigger ? render.required : render.text
   const members = {
     service_key: key,
     incident_key: groupHash(payload.groupKey),
     event_type: isTrigger ? 'trigger' : 'resolve',
-    description: truncateRunes(render('description', config.description), maxDescriptionLength),
+    description: truncateRunes(renderDescription('description', config.description), maxDescriptionLength),
     // `event_action` and `payload` belong to Events API v2. Alertmanager sends them to v1, too, because it uses one
     // struct for both versions.
     event_action: '',
     payload: null,
-    client: isTrigger ? render('client', config.client) : '',
-    client_url: isTrigger ? render('client_url', config.clientUrl) : '',
+    client: isTrigger ? render.optional('client', config.client) : '',
+    client_url: isTrigger ? render.optional('client_url', config.clientUrl) : '',
     contexts: ownLinks(payload).map((link) => ({ type: 'link', ...link })),
   }
   return (details) => omitEmpty({ ...members, details }, ['event_action'])
@@ -82,25 +93,36 @@ function v1Event({ config, payload, render, key }: Event): AddDetails {
 
 function v2Event({ config, payload, render, key }: Event): AddDetails {
   const images = config.images.map(({ src, alt, href }) => {
-    return { src: render('images', src), alt: render('images', alt), href: render('images', href) }
+    return {
+      src: render.optional('images', src),
+      alt: render.optional('images', alt),
+      href: render.optional('images', href),
+    }
   })
-  const links = config.links.map(({ href, text }) => ({ href: render('links', href), text: render('links', text) }))
+  const links = config.links.map(({ href, text }) => ({
+    href: render.optional('links', href),
+    text: render.optional('links', text),
+  }))
   const members = {
     routing_key: key,
     dedup_key: groupHash(payload.groupKey),
     event_action: payload.status === 'firing' ? 'trigger' : 'resolve',
-    client: render('client', config.client),
-    client_url: render('client_url', config.clientUrl),
+    client: render.optional('client', config.client),
+    client_url: render.optional('client_url', config.clientUrl),
     images: images.filter(({ src }) => src !== ''),
     links: [...ownLinks(payload), ...links.filter(({ href }) => href !== '')],
   }
   const about = {
-    summary: truncateRunes(render('description', config.description), maxDescriptionLength),
-    source: render('source', config.source),
-    severity: render('severity', config.severity || 'error'),
-    class: render('class', config.class),
-    component: render('component', config.component),
-    group: render('group', config.group),
+    summary: truncateRunes(render.required('description', config.description), maxDescriptionLength),
+    source: render.required('source', config.source),
+    severity: renderPriority(render, payload, {
+      option: 'severity',
+      template: config.severity || 'error',
+      scale: severities,
+    }),
+    class: render.text('class', config.class),
+    component: render.text('component', config.component),
+    group: render.text('group', config.group),
   }
   return (details) =>
     omitEmpty({
@@ -119,8 +141,8 @@ function ownLinks({ acknowledgeURL: href, isReadable, outline }: Payload): reado
 }
 
 /** An event has no field for a text. PagerDuty sorts the details by name, so this one comes first. */
-function readableDetails({ isReadable }: Payload, render: RenderOption): Details {
-  return isReadable ? { alerts: render('details.alerts', '{{ template "tocsin.text" . }}') } : {}
+function readableDetails({ isReadable }: Payload, render: FieldRenderer): Details {
+  return isReadable ? { alerts: render.text('details.alerts', '{{ template "tocsin.text" . }}') } : {}
 }
 
 /** Returns the event as JSON. If the event is too large, `oversizeNotice` replaces `details`, and `kept` stay. */
@@ -160,20 +182,25 @@ function minJsonSize(value: JsonValue): number {
  * Renders all texts and keys in the details, except the keys of the top level. Alertmanager does not render those
  * either.
  */
-function renderDetails(details: Details, render: RenderOption): Details {
+function renderDetails({ config, payload, render }: Event): Details {
   const rendered: Record<string, JsonValue> = Object.create(null)
-  for (const [name, value] of Object.entries(details)) {
-    rendered[name] = renderTree(value, (text) => render(`details.${name}`, text))
+  for (const [name, value] of Object.entries(config.details)) {
+    // Without quotes, the built-in text would be parsed as YAML.
+    rendered[name] = renderTree(
+      value,
+      (text) =>
+        repairing(payload, () => render.strict(`details.${name}`, text)) ?? JSON.stringify(builtInLine(payload)),
+    )
   }
   return rendered
 }
 
 async function renderServiceKey(
   { config, readFile }: RequestInput<PagerdutyConfig>,
-  render: RenderOption,
+  render: FieldRenderer,
 ): Promise<string> {
   const template = config.serviceKey?.reveal() ?? (await readFile('service_key_file', config.serviceKeyFile))
-  const key = render('service_key', template)
+  const key = render.strict('service_key', template)
   if (key === '')
     throw new IntegrationError(emptyOptionMessage('the service key', template), { retry: false, reason: 'configError' })
   return key
@@ -181,10 +208,10 @@ async function renderServiceKey(
 
 async function renderRoutingKey(
   { config, readFile }: RequestInput<PagerdutyConfig>,
-  render: RenderOption,
+  render: FieldRenderer,
 ): Promise<string> {
   const template = config.routingKey?.reveal() ?? (await readFile('routing_key_file', config.routingKeyFile))
-  const key = render('routing_key', template)
+  const key = render.strict('routing_key', template)
   if (key === '')
     throw new IntegrationError(emptyOptionMessage('the routing key', template), { retry: false, reason: 'configError' })
   return key

@@ -69,20 +69,22 @@ describe('an event', () => {
     })
   })
 
-  test('is not sent when a template fails, and the error names the option', async () => {
+  test('keeps the other details when the template of one fails', async () => {
     const render = (text: string) => {
       if (text === 'bad') throw new Error('no')
       return text
     }
-    await expect(event('{routing_key: k, details: {a: {b: [bad]}}}', { render })).rejects.toMatchObject({
-      message: 'the template of details.a failed: no',
-    })
+    const mistakes: string[] = []
+    const reportMistake = (error: string) => void mistakes.push(error)
+    const sent = await event('{routing_key: k, details: {a: {b: [bad, good]}}}', { render, reportMistake })
+    expect(sent.event.payload.custom_details.a).toEqual({ b: ['FIRING: A (template failed)', 'good'] })
+    expect(mistakes).toEqual(['the template of details.a failed: no'])
   })
 })
 
 // notify/pagerduty/pagerduty.go of Alertmanager 0.35.
 test.each<[string, CannedResponse, string]>([
-  ['{routing_key: k, description: "{{ .Nothing }}"}', {}, 'templateError'],
+  ['{routing_key: "{{ .Nothing }}"}', {}, 'templateError'],
   ['{routing_key_file: /nowhere/key}', {}, 'fileReadError'],
   ['{service_key: "{{ .CommonLabels.none }}"}', {}, 'configError'],
   ['{routing_key: k, details: {a: "{{ `.inf` }}"}}', {}, 'encodingError'],

@@ -10,9 +10,10 @@ import { type Attempt, defineIntegration, type RequestInput, type SendResult } f
 import { excerpt } from '../http/classify-response.ts'
 import { sendOnce } from '../http/over-http.ts'
 import { encodeQuery } from '../http/request-url.ts'
+import { fieldRenderer } from '../rendering/field-renderer.ts'
 import { groupHash } from '../rendering/group-hash.ts'
-import { optionRenderer } from '../rendering/option-renderer.ts'
 import { payloadOf } from '../rendering/payload.ts'
+import { type PriorityScale, renderPriority } from '../rendering/render-priority.ts'
 import { renderWithin } from '../rendering/render-within.ts'
 import { codePoints, truncateRunes } from '../rendering/truncate.ts'
 import { type PushoverConfig, pushoverConfig } from './schema.ts'
@@ -30,6 +31,12 @@ const apiURL = 'https://api.pushover.net/1'
 
 /** The priority of an emergency, which Pushover repeats until it is acknowledged, expires or is cancelled. */
 const emergency = '2'
+
+/** Tocsin never makes a message an emergency on its own. */
+const priorities: PriorityScale = {
+  valid: ['-2', '-1', '0', '1', emergency, ''],
+  byLevel: { critical: '1', warning: '0', other: '0', info: '-1' },
+}
 
 interface PushoverMessage {
   readonly request: HttpRequest
@@ -73,9 +80,9 @@ const maxUrlLength = 512
 export async function pushoverMessage(input: RequestInput<PushoverConfig>): Promise<PushoverMessage> {
   const { config, delivery } = input
   const payload = payloadOf(input)
-  const render = optionRenderer(input, payload)
-  const token = render('token', config.token?.reveal() ?? (await input.readFile('token_file', config.tokenFile)))
-  const user = render(
+  const render = fieldRenderer(input, payload)
+  const token = render.strict('token', config.token?.reveal() ?? (await input.readFile('token_file', config.tokenFile)))
+  const user = render.strict(
     'user_key',
     config.userKey?.reveal() ?? (await input.readFile('user_key_file', config.userKeyFile)),
   )
@@ -83,20 +90,20 @@ export async function pushoverMessage(input: RequestInput<PushoverConfig>): Prom
   const message = config.html
     ? renderWithin({ ...input, render: input.renderHtml }, { ...payload, markup: markups.pushoverHtml }, field)
     : renderWithin(input, payload, field)
-  const priority = render('priority', config.priority)
+  const priority = renderPriority(render, payload, { option: 'priority', template: config.priority, scale: priorities })
   const parameters: [string, string][] = [
     ['token', token],
     ['user', user],
-    ['title', truncateRunes(render('title', config.title), maxTitleLength)],
+    ['title', truncateRunes(render.text('title', config.title), maxTitleLength)],
     // Pushover refuses empty messages.
     ['message', message.trim() || '(no details)'],
-    ['url', truncateRunes(render('url', config.url), maxUrlLength)],
-    ['url_title', render('url_title', config.urlTitle)],
+    ['url', truncateRunes(render.optional('url', config.url), maxUrlLength)],
+    ['url_title', render.optional('url_title', config.urlTitle)],
     ['priority', priority],
     ['retry', wholeSeconds(config.retry)],
     ['expire', wholeSeconds(config.expire)],
-    ['device', render('device', config.device)],
-    ['sound', render('sound', config.sound)],
+    ['device', render.strict('device', config.device)],
+    ['sound', render.optional('sound', config.sound)],
   ]
   if (config.html) parameters.push(['html', '1'])
   if (config.monospace) parameters.push(['monospace', '1'])

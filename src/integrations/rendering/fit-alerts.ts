@@ -6,6 +6,7 @@ import { markups } from '../../model/message/markup.ts'
 import { IntegrationError } from '../contract.ts'
 import { byPriority } from './alert-priority.ts'
 import { type Fitting, fitOutline } from './fit-outline.ts'
+import { largest } from './largest.ts'
 import type { Payload } from './payload.ts'
 import { shortenAnnotation } from './shorten-annotation.ts'
 import { truncateRunes } from './truncate.ts'
@@ -135,18 +136,4 @@ function shortened(set: LabelSet, length: number, shorten: (value: string) => st
   return set.values.every((value) => value.length <= length)
     ? set
     : LabelSet.fromSorted(set.names, set.values.map(shorten))
-}
-
-/**
- * Returns the largest size from 1 to `most` that fits, or else 0. The search starts with small sizes, so its cost
- * depends on the limit and not on the group.
- */
-function largest(most: number, fits: (size: number) => boolean): number {
-  let [fitting, tooLarge] = [0, most + 1]
-  while (fitting + 1 < tooLarge) {
-    const size = Math.min(2 * fitting + 1, Math.floor((fitting + tooLarge) / 2))
-    if (fits(size)) fitting = size
-    else tooLarge = size
-  }
-  return fitting
 }

@@ -38,6 +38,8 @@ export interface Payload extends DataExtensions {
   readonly threadKey?: () => string
   /** See `RequestInput.reportFitting`. */
   readonly reportFitting?: ((fingerprints: readonly string[]) => void) | undefined
+  /** See `RequestInput.reportMistake`. */
+  readonly reportMistake?: ((error: string) => void) | undefined
 }
 
 /**
@@ -50,7 +52,8 @@ export function payloadOf(
     delivery,
     externalURL,
     reportFitting,
-  }: { readonly delivery: Omit<Delivery, 'logKey'> } & Pick<Payload, 'externalURL' | 'reportFitting'>,
+    reportMistake,
+  }: { readonly delivery: Omit<Delivery, 'logKey'> } & Pick<Payload, 'externalURL' | 'reportFitting' | 'reportMistake'>,
   maxAlerts = 0,
 ): Payload {
   const { notification } = delivery
@@ -71,7 +74,8 @@ export function payloadOf(
     commonAnnotations: commonTo(alerts.map(({ alert }) => alert.annotations)),
     routeLabels: notification.routeLabels,
     externalURL,
-    ...(reportFitting && { reportFitting }),
+    reportFitting,
+    reportMistake,
     acknowledgeURL,
     acknowledgedBy: delivery.acknowledgedBy,
     acknowledgedNote,

@@ -1,6 +1,8 @@
 // Renders the field that lists the alerts of a message, within a service's limit.
 
 import type { RequestInput } from '../contract.ts'
+import { builtInList } from './built-in-text.ts'
+import { repairing } from './field-renderer.ts'
 import { ellipsisFor, fitAlerts } from './fit-alerts.ts'
 import type { Fitting } from './fit-outline.ts'
 import { isJson } from './is-json.ts'
@@ -19,11 +21,21 @@ export interface ListField {
 }
 
 /**
+ * Like `fitList`, but returns the built-in text if the template fails.
+ * @throws IntegrationError if the template fails, and the message must not be repaired
+ */
+export function renderWithin(input: Source, payload: Payload, field: ListField): string {
+  return (
+    repairing(payload, () => fitList(input, payload, field)) ?? builtInList(payload, field.outlineLimit ?? field.limit)
+  )
+}
+
+/**
  * Renders an option with as many alerts as fit, and says how many are left out. If not even one fits, its text is
  * truncated.
  * @throws IntegrationError if the template fails
  */
-export function renderWithin(input: Source, payload: Payload, field: ListField): string {
+export function fitList(input: Source, payload: Payload, field: ListField): string {
   const { limit, outlineLimit = limit } = field
   if (field.template === '') return ''
   const render = listRenderer(input, payload, field)

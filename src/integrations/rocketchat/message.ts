@@ -6,8 +6,8 @@ import type { Secret } from '../../platform/schema/secret.ts'
 import type { RequestInput } from '../contract.ts'
 import { postJson } from '../http/post-json.ts'
 import { appendPath, withTrailingSlash } from '../http/request-url.ts'
+import { fieldRenderer } from '../rendering/field-renderer.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
-import { optionRenderer } from '../rendering/option-renderer.ts'
 import { moodOf, payloadOf } from '../rendering/payload.ts'
 import { renderWithin } from '../rendering/render-within.ts'
 import { codeUnits, truncateRunes } from '../rendering/truncate.ts'
@@ -34,32 +34,37 @@ export interface RocketchatMessage {
 export async function rocketchatMessage(input: RequestInput<RocketchatConfig>): Promise<RocketchatMessage> {
   const { config, readFile } = input
   const payload = { ...payloadOf(input), markup: markups.rocketchat }
-  const render = optionRenderer(input, payload)
+  const render = fieldRenderer(input, payload)
   const attachment = omitEmpty({
-    title: truncateRunes(render('title', config.title, { markup: markups.plain }), maxTitleLength),
-    title_link: render('title_link', config.titleLink),
+    title: truncateRunes(render.text('title', config.title, { markup: markups.plain }), maxTitleLength),
+    title_link: render.optional('title_link', config.titleLink),
     text: renderWithin(input, payload, { option: 'text', template: config.text, limit: textLimit }),
-    image_url: render('image_url', config.imageUrl),
-    thumb_url: render('thumb_url', config.thumbUrl),
-    color: (config.color === defaultColor && colors[moodOf(payload)]) || render('color', config.color),
+    image_url: render.optional('image_url', config.imageUrl),
+    thumb_url: render.optional('thumb_url', config.thumbUrl),
+    color: (config.color === defaultColor && colors[moodOf(payload)]) || render.optional('color', config.color),
     fields: config.fields.map(({ title, value, short }) => ({
       short: short ?? config.shortFields,
-      ...omitEmpty({ title: render('fields.title', title), value: render('fields.value', value) }),
+      ...omitEmpty({ title: render.text('fields.title', title), value: render.text('fields.value', value) }),
     })),
     actions: config.actions.map(({ text, url, msg }) => ({
       type: 'button',
       ...omitEmpty({
-        text: render('actions.text', text),
-        url: render('actions.url', url),
-        msg: render('actions.msg', msg),
+        text: render.text('actions.text', text),
+        url: render.optional('actions.url', url),
+        msg: render.optional('actions.msg', msg),
       }),
       is_webview: false,
       msg_in_chat_window: false,
     })),
   })
-  const channel = render('channel', config.channel)
+  const channel = render.strict('channel', config.channel)
   const text = renderWithin(input, payload, { option: 'message_text', template: config.messageText, limit: textLimit })
-  const texts = { channel, text, emoji: render('emoji', config.emoji), avatar: render('icon_url', config.iconUrl) }
+  const texts = {
+    channel,
+    text,
+    emoji: render.optional('emoji', config.emoji),
+    avatar: render.optional('icon_url', config.iconUrl),
+  }
   const token = await readSecret(config.token, { option: 'token_file', path: config.tokenFile, readFile })
   const user = await readSecret(config.tokenId, { option: 'token_id_file', path: config.tokenIdFile, readFile })
   const url = appendPath(withTrailingSlash(config.apiUrl ?? ''), 'api/v1/chat.postMessage')

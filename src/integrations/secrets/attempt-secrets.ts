@@ -58,7 +58,7 @@ export class AttemptSecrets {
   redact(result: SendResult): SendResult {
     const clean = <T extends { readonly error: string }>(failure: T): T => ({
       ...failure,
-      error: redact(failure.error, this.#all()),
+      error: this.redactText(failure.error),
     })
     if (!result.sent) return clean(result)
     const { problems, deferral, refusal } = result
@@ -67,9 +67,14 @@ export class AttemptSecrets {
           ...result,
           problems: problems.map(clean),
           ...(deferral && { deferral: clean(deferral) }),
-          ...(refusal && { refusal: redact(refusal, this.#all()) }),
+          ...(refusal && { refusal: this.redactText(refusal) }),
         }
       : result
+  }
+
+  /** Removes all secrets from one error. */
+  redactText(error: string): string {
+    return redact(error, this.#all())
   }
 
   /** Returns all secrets of the attempt. Called only after a failure, because it searches the whole configuration. */

@@ -49,18 +49,19 @@ function classifyByFormat(response: HttpResponse): SendResult {
   if (!isJson)
     return body === 'ok'
       ? result
-      : failure(explained('received an error response from Slack', response), { retry: false })
+      : unclear(explained('received an error response from Slack', response), { retry: false })
   const parsed = parseSlackResponse(body)
   if (parsed === undefined)
-    return failure(`could not unmarshal JSON response ${JSON.stringify(excerpt(body))}`, { retry: true })
+    return unclear(`could not unmarshal JSON response ${JSON.stringify(excerpt(body))}`, { retry: true })
   if (parsed.ok) return result
-  return failure(explained('error response from Slack', response, parsed.hasDetails ? '' : parsed.error), {
-    retry: false,
-  })
+  const error = explained('error response from Slack', response, parsed.hasDetails ? '' : parsed.error)
+  const isRejection = parsed.ok === false && parsed.error !== ''
+  return isRejection ? { sent: false, retry: false, reason: 'clientError', error } : unclear(error, { retry: false })
 }
 
 interface SlackResponse {
-  readonly ok: boolean
+  /** Null if the response does not say. */
+  readonly ok: boolean | null
   readonly error: string
   /**
    * Whether there are further members, such as `needed` with a missing scope, or `response_metadata` with an invalid
@@ -72,8 +73,8 @@ interface SlackResponse {
 }
 
 /**
- * Parses a JSON response. Returns undefined if the body has an unexpected format. As in Go, missing members get their
- * zero value.
+ * Parses a JSON response. Returns undefined if the body has an unexpected format. As in Go, missing texts are
+ * empty.
  */
 function parseSlackResponse(body: string): SlackResponse | undefined {
   const members = parseResponseStruct(body)
@@ -88,9 +89,12 @@ function parseSlackResponse(body: string): SlackResponse | undefined {
   if (ok !== null && typeof ok !== 'boolean') return undefined
   for (const text of [error, ts, channel]) if (text !== null && typeof text !== 'string') return undefined
   const hasDetails = Object.keys(details).length > 0
-  return { ok: ok ?? false, error: error ?? '', hasDetails, ts: ts ?? '', channel: channel ?? '' }
+  return { ok, error: error ?? '', hasDetails, ts: ts ?? '', channel: channel ?? '' }
 }
 
-function failure(error: string, { retry }: { readonly retry: boolean }): SendResult {
-  return { sent: false, retry, reason: 'clientError', error }
+/**
+ * Other chats take Slack's messages, and answer in their own way. Rocket.Chat posts one, and says `{"success":true}`.
+ */
+function unclear(error: string, { retry }: { readonly retry: boolean }): SendResult {
+  return { sent: false, retry, reason: 'clientError', error, mayHaveArrived: true }
 }

@@ -3,13 +3,14 @@
 import { hash } from 'node:crypto'
 import type { JsonValue } from '../../formats/go/json.ts'
 import { markups } from '../../model/message/markup.ts'
-import type { DeliveryData, DeliveryProblem } from '../../model/notification.ts'
+import type { DeliveryData } from '../../model/notification.ts'
 import { reportIfBug } from '../../platform/bug-reports.ts'
 import type { HttpRequest } from '../../platform/network/network.ts'
 import type { RequestInput } from '../contract.ts'
 import { postJson } from '../http/post-json.ts'
+import { type FieldRenderer, fieldRenderer } from '../rendering/field-renderer.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
-import { optionRenderer, type RenderOption, renderRunes } from '../rendering/option-renderer.ts'
+import { type RenderOption, renderRunes } from '../rendering/option-renderer.ts'
 import { type Payload, payloadOf } from '../rendering/payload.ts'
 import { type ListField, renderWithin } from '../rendering/render-within.ts'
 import { codePoints, type Limit, truncateRunes, utf8Bytes } from '../rendering/truncate.ts'
@@ -41,9 +42,9 @@ export interface SlackMessage {
   readonly updateText: string
   readonly sender: Readonly<Record<string, JsonValue | undefined>>
   readonly attachment: JsonValue
-  /** The options that are empty because their templates have failed. */
-  readonly problems: readonly DeliveryProblem[]
 }
+
+type SlackRenderer = Pick<FieldRenderer, 'text' | 'optional'>
 
 /** Identifies a posted message. `channel` is an ID. */
 export interface PostedMessage {
@@ -57,24 +58,31 @@ export interface SlackRequest {
   readonly channel: string
 }
 
-/** Renders the message. An option whose template fails is empty, and the rest is sent. */
+/**
+ * Renders the message. As in Alertmanager, it is sent whichever template fails. So a channel becomes empty, and so does
+ * any field of a message that must not be repaired.
+ */
 export async function slackMessage(input: RequestInput<SlackConfig>): Promise<SlackMessage> {
   const { config, delivery } = input
   const payload = payloadOf(input)
   const formatted = ['message_text', ...markupIn(config).filter((name) => name !== 'fallback')]
-  const problems: DeliveryProblem[] = []
   const orEmpty = (option: string, renderWith: (data: Payload) => string): string => {
     const isFormatted = formatted.includes(option === 'fields.value' ? 'fields' : option)
     try {
       return renderWith({ ...payload, markup: isFormatted ? markups.slack : markups.slackField })
     } catch (error) {
-      problems.push({ reason: 'templateError', error: reportIfBug(error, 'delivery') })
+      input.reportMistake?.(reportIfBug(error, 'delivery'))
       return ''
     }
   }
-  const render: RenderOption = (option, template, medium) =>
-    template &&
-    orEmpty(option, (data) => truncateRunes(optionRenderer(input, data)(option, template, medium), maxTextLength))
+  const renderAs =
+    (kind: keyof SlackRenderer): RenderOption =>
+    (option, template, medium) =>
+      template &&
+      orEmpty(option, (data) =>
+        truncateRunes(fieldRenderer(input, data)[kind](option, template, medium), maxTextLength),
+      )
+  const render = { text: renderAs('text'), optional: renderAs('optional') }
   const renderList = (field: ListField, isReported = true): string =>
     orEmpty(field.option, (data) =>
       renderWithin(input, isReported ? data : { ...data, reportFitting: undefined }, field),
@@ -83,11 +91,11 @@ export async function slackMessage(input: RequestInput<SlackConfig>): Promise<Sl
   const attachment = attachmentOf(config, render, () =>
     renderList({ option: 'text', template: config.text, limit, outlineLimit: attachmentTextLimit }),
   )
-  const channel = render('channel', config.channel)
+  const channel = render.optional('channel', config.channel)
   const sender = {
-    username: render('username', config.username),
-    icon_emoji: render('icon_emoji', config.iconEmoji),
-    icon_url: render('icon_url', config.iconUrl),
+    username: render.optional('username', config.username),
+    icon_emoji: render.optional('icon_emoji', config.iconEmoji),
+    icon_url: render.optional('icon_url', config.iconUrl),
     link_names: config.linkNames || undefined,
   }
   const field = { option: 'message_text', template: config.messageText, limit, outlineLimit: updateTextLimit }
@@ -96,7 +104,7 @@ export async function slackMessage(input: RequestInput<SlackConfig>): Promise<Sl
   const isPosted = !isUpdate || config.postUpdatesToThread
   const text = renderList(field, isPosted)
   const updateText = isUpdate && text !== '' ? renderList({ ...field, limit: updateTextLimit }, !isPosted) : text
-  return { channel, sender, attachment, text, updateText, problems, url: await readApiUrl(input) }
+  return { channel, sender, attachment, text, updateText, url: await readApiUrl(input) }
 }
 
 /** Builds the request that posts a message, in the thread of `parent` if there is one. */
@@ -149,19 +157,19 @@ function destinationOf({ url, channel }: SlackMessage): string {
   return hash('sha256', `${url} ${channel}`).slice(0, 16)
 }
 
-function attachmentOf(config: SlackConfig, render: RenderOption, renderText: () => string): JsonValue {
-  const title = renderRunes(render, ['title', config.title], maxTitleLength)
-  const titleLink = render('title_link', config.titleLink)
-  const pretext = render('pretext', config.pretext)
+function attachmentOf(config: SlackConfig, render: SlackRenderer, renderText: () => string): JsonValue {
+  const title = renderRunes(render.text, ['title', config.title], maxTitleLength)
+  const titleLink = render.optional('title_link', config.titleLink)
+  const pretext = render.text('pretext', config.pretext)
   const text = renderText()
-  const fallback = render('fallback', config.fallback)
-  const callbackId = render('callback_id', config.callbackId)
-  const imageUrl = render('image_url', config.imageUrl)
-  const thumbUrl = render('thumb_url', config.thumbUrl)
-  const footer = render('footer', config.footer)
-  const color = render('color', config.color)
+  const fallback = render.text('fallback', config.fallback)
+  const callbackId = render.optional('callback_id', config.callbackId)
+  const imageUrl = render.optional('image_url', config.imageUrl)
+  const thumbUrl = render.optional('thumb_url', config.thumbUrl)
+  const footer = render.text('footer', config.footer)
+  const color = render.optional('color', config.color)
   const fields = config.fields.map((field) => ({
-    ...omitEmpty({ title: render('fields.title', field.title), value: render('fields.value', field.value) }),
+    ...omitEmpty({ title: render.text('fields.title', field.title), value: render.text('fields.value', field.value) }),
     short: field.short ?? config.shortFields,
   }))
   const actions = config.actions.map((action) => actionOf(action, render))
@@ -188,15 +196,15 @@ function markupIn({ mrkdwnIn }: SlackConfig): readonly string[] {
   return mrkdwnIn?.length ? mrkdwnIn : ['fallback', 'pretext', 'text']
 }
 
-function actionOf(action: SlackConfig['actions'][number], render: RenderOption): JsonValue {
+function actionOf(action: SlackConfig['actions'][number], render: SlackRenderer): JsonValue {
   const { confirm } = action
   const rendered = {
-    type: render('actions.type', action.type),
-    text: render('actions.text', action.text),
-    url: render('actions.url', action.url),
-    style: render('actions.style', action.style),
-    name: render('actions.name', action.name),
-    value: render('actions.value', action.value),
+    type: render.optional('actions.type', action.type),
+    text: render.text('actions.text', action.text),
+    url: render.optional('actions.url', action.url),
+    style: render.optional('actions.style', action.style),
+    name: render.optional('actions.name', action.name),
+    value: render.optional('actions.value', action.value),
   }
   if (confirm === undefined) return omitEmpty(rendered)
   // As in Alertmanager, the message contains `confirm` even if all members of `confirm` are empty. In Alertmanager,
@@ -204,10 +212,10 @@ function actionOf(action: SlackConfig['actions'][number], render: RenderOption):
   return {
     ...omitEmpty(rendered),
     confirm: omitEmpty({
-      title: render('actions.confirm.title', confirm.title),
-      text: render('actions.confirm.text', confirm.text),
-      ok_text: render('actions.confirm.ok_text', confirm.okText),
-      dismiss_text: render('actions.confirm.dismiss_text', confirm.dismissText),
+      title: render.optional('actions.confirm.title', confirm.title),
+      text: render.text('actions.confirm.text', confirm.text),
+      ok_text: render.optional('actions.confirm.ok_text', confirm.okText),
+      dismiss_text: render.optional('actions.confirm.dismiss_text', confirm.dismissText),
     }),
   }
 }

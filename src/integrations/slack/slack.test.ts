@@ -183,7 +183,7 @@ describe('post_updates_to_thread', () => {
 describe('a template that fails', () => {
   const broken = '"{{ .CommonAnotations.summary }}"'
 
-  test('loses only its option, and is reported', async () => {
+  test('is replaced by the built-in text, and reported', async () => {
     const slack = createFakeVendor({ vendor, entry: `{api_url: "https://s.example", text: ${broken}}` }, [
       { body: 'ok' },
     ])
@@ -195,7 +195,9 @@ describe('a template that fails', () => {
     })
     expect(JSON.parse(String(slack.requests[0]?.body))).toMatchObject({
       username: 'Alertmanager',
-      attachments: [{ text: '', color: 'danger', fallback: expect.stringContaining('FIRING') }],
+      attachments: [
+        { text: 'FIRING: Disk (template failed)', color: 'danger', fallback: expect.stringContaining('FIRING') },
+      ],
     })
   })
 

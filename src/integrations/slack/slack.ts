@@ -31,17 +31,8 @@ export const slack = defineIntegration({
   checkGlobals: checkSlackGlobals,
   inherit: inheritSlack,
   compose: slackMessage,
-  send: sendSlackMessage,
+  send: continueOrPost,
 })
-
-/** Sends the message, and reports the templates that have failed. They may also be why Slack refuses it. */
-async function sendSlackMessage(attempt: Attempt<SlackConfig>, message: SlackMessage): Promise<SendResult> {
-  const { problems } = message
-  const result = await continueOrPost(attempt, message)
-  if (problems.length === 0) return result
-  if (result.sent) return { ...result, problems: [...(result.problems ?? []), ...problems] }
-  return { ...result, error: [result, ...problems].map(({ error }) => error).join('; ') }
-}
 
 /**
  * Continues the group's first message. Posts a new one if there is none, or if Slack refuses that permanently, whatever

@@ -2,6 +2,7 @@
 
 import { markups } from '../../model/message/markup.ts'
 import type { RequestInput } from '../contract.ts'
+import { fieldRenderer } from '../rendering/field-renderer.ts'
 import { groupHash } from '../rendering/group-hash.ts'
 import { idempotencyKey } from '../rendering/idempotency-key.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
@@ -26,13 +27,18 @@ export function publishParameters(input: RequestInput<SnsConfig>): ReadonlyMap<s
   const { config } = input
   const payload = payloadOf(input)
   const render = optionRenderer(input, payload)
+  // Only a text message is sure to be read by a person. A program behind a topic could misread a repaired one.
+  const isSms = config.phoneNumber !== ''
+  const { text: renderText, optional: renderOptional } = isSms
+    ? fieldRenderer(input, payload)
+    : { text: render, optional: render }
   const parameters = new Map([
     ['Action', 'Publish'],
     ['Version', '2010-03-31'],
   ])
   const attributes = new Map<string, string>()
   for (const pair of config.attributes) {
-    const [name = '', value = ''] = pair.map((template) => render('attributes', template))
+    const [name = '', value = ''] = pair.map((template) => renderOptional('attributes', template))
     // SNS refuses the whole message for an empty attribute, as a missing label makes it.
     if (name !== '' && value !== '') attributes.set(name, value)
   }
@@ -46,14 +52,14 @@ export function publishParameters(input: RequestInput<SnsConfig>): ReadonlyMap<s
       parameters.set('MessageGroupId', groupHash(payload.groupKey))
     }
   }
-  if (config.phoneNumber !== '') parameters.set('PhoneNumber', render('phone_number', config.phoneNumber))
+  if (isSms) parameters.set('PhoneNumber', render('phone_number', config.phoneNumber))
   if (config.targetArn !== '') parameters.set('TargetArn', render('target_arn', config.targetArn))
-  const subject = subjectOf(render('subject', config.subject, { limit: subjectLimit }))
+  const subject = subjectOf(renderText('subject', config.subject, { limit: subjectLimit }))
   if (subject !== '') parameters.set('Subject', subject)
-  const room = (): number => (config.phoneNumber === '' ? maxMessageBytes - bytesOf(attributes) : maxTextMessageBytes)
-  const markup = config.phoneNumber === '' ? markups.plain : markups.sms
+  const room = (): number => (isSms ? maxTextMessageBytes : maxMessageBytes - bytesOf(attributes))
+  const markup = isSms ? markups.sms : markups.plain
   // SNS refuses an empty message.
-  const whole = render('message', config.message, { limit: utf8Bytes(room()), markup }) || subject || '(no details)'
+  const whole = renderText('message', config.message, { limit: utf8Bytes(room()), markup }) || subject || '(no details)'
   const isTooLong = Buffer.byteLength(whole) > room()
   if (isTooLong) attributes.set('truncated', 'true')
   const field = { option: 'message', template: config.message, limit: utf8Bytes(room()) }

@@ -2,11 +2,13 @@
 
 import { type Markup, markups } from '../../model/message/markup.ts'
 import type { RequestInput } from '../contract.ts'
+import { builtInList } from '../rendering/built-in-text.ts'
+import { mayRepair, repairing } from '../rendering/field-renderer.ts'
 import { fitAlerts } from '../rendering/fit-alerts.ts'
 import { payloadOf } from '../rendering/payload.ts'
 import { listRenderer, truncateList } from '../rendering/render-within.ts'
 import { codePoints } from '../rendering/truncate.ts'
-import type { TelegramConfig } from './schema.ts'
+import { defaultMessage, type TelegramConfig } from './schema.ts'
 
 /**
  * The limits for the code points that a reader sees (tdlib, MessageContent.cpp), and for the bytes with markup
@@ -28,14 +30,19 @@ const byParseMode: Readonly<Record<string, Markup>> = {
   MarkdownV2: markups.telegramMarkdownV2,
 }
 
+export interface MessageText {
+  readonly text: string
+  /** '' for plain text. */
+  readonly parseMode: string
+  /** What to send without `parseMode` if Telegram cannot parse the text. Absent if there is no second request. */
+  readonly plain?: string
+}
+
 /**
  * Renders the message with as many alerts as fit. If not even one fits, returns its beginning as plain text, because a
- * cut could break the markup. `parseMode` is '' for plain text.
+ * cut could break the markup.
  */
-export function messageText(input: RequestInput<TelegramConfig>): {
-  readonly text: string
-  readonly parseMode: string
-} {
+export function messageText(input: RequestInput<TelegramConfig>): MessageText {
   const payload = payloadOf(input)
   const { message, parseMode } = payload.isShort ? { message: '{{ .ReadableMessage }}', parseMode: '' } : input.config
   const isHtml = parseMode === 'HTML'
@@ -45,16 +52,19 @@ export function messageText(input: RequestInput<TelegramConfig>): {
     text.length <= maxVisibleLength ||
     (Buffer.byteLength(text) <= maxBytes && [...visible(text)].length <= maxVisibleLength)
   const fits = (text: string): boolean => hasRoom(text) && (!payload.isReadable || hasFewEntities(text))
-  const { message: text, isShortened } = fitAlerts(
-    { ...payload, markup: byParseMode[parseMode] ?? markups.inert },
-    {
-      max: maxVisibleLength + maxHiddenBytes,
-      render: listRenderer(source, payload, { option: 'message', template: message }),
-      fits,
-    },
-  )
-  if (fits(text) && (!isShortened || isBalanced(text, parseMode))) return { text, parseMode }
-  return { text: truncateList(visible(text), payload, codePoints(maxVisibleLength)), parseMode: '' }
+  const data = { ...payload, markup: byParseMode[parseMode] ?? markups.inert }
+  const render = listRenderer(source, payload, { option: 'message', template: message })
+  const limit = codePoints(maxVisibleLength)
+  const fitted = repairing(data, () => fitAlerts(data, { max: maxVisibleLength + maxHiddenBytes, render, fits }))
+  if (fitted === undefined) return { text: builtInList(data, limit), parseMode }
+  const { message: text, isShortened } = fitted
+  if (!fits(text) || (isShortened && !isBalanced(text, parseMode)))
+    return { text: truncateList(visible(text), payload, limit), parseMode: '' }
+  // The readable style has a short version of its own, which shows no markup.
+  const hasShortVersion = payload.isReadable && message === defaultMessage
+  if (parseMode === '' || hasShortVersion || !mayRepair(payload)) return { text, parseMode }
+  // Tags count towards the limit of a plain text. Dropping them keeps all alerts, which a cut would not.
+  return { text, parseMode, plain: limit.sizeOf(text) <= limit.max ? text : visible(text) }
 }
 
 /**

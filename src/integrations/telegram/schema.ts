@@ -11,6 +11,8 @@ import { httpConfigMember, sendResolvedMember, timeoutMember } from '../entry-me
 
 const parseModes: readonly string[] = ['', 'Markdown', 'MarkdownV2', 'HTML']
 
+export const defaultMessage = '{{ template "telegram.default.message" . }}'
+
 const members = {
   send_resolved: sendResolvedMember(true),
   http_config: httpConfigMember,
@@ -26,7 +28,7 @@ const members = {
   message: member(
     templateText,
     'The message. Above 4096 visible characters, it leaves out whole alerts, and says how many.',
-    { initial: '{{ template "telegram.default.message" . }}' },
+    { initial: defaultMessage },
   ),
   disable_notifications: member(boolean, 'Whether to send the message silently.'),
   parse_mode: member(

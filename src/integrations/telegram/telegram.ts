@@ -1,8 +1,8 @@
 // The Telegram integration: sends a message from a bot to a chat. Follows Alertmanager's notify/telegram.
 
 import type { HttpRequest } from '../../platform/network/network.ts'
-import { defineIntegration, IntegrationError, type RequestInput } from '../contract.ts'
-import { overHttp } from '../http/over-http.ts'
+import { type Attempt, defineIntegration, IntegrationError, type RequestInput, type SendResult } from '../contract.ts'
+import { sendOnce } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
 import { inheritSecret } from '../inherit-secret.ts'
 import { classifyTelegramResponse } from './classify-response.ts'
@@ -30,24 +30,48 @@ export const telegram = defineIntegration({
       )
     return { ...config, apiUrl, botToken, botTokenFile }
   },
-  ...overHttp({ name: 'telegram', request: telegramRequest, classify: classifyTelegramResponse }),
+  compose: telegramMessage,
+  send,
 })
 
-/** Builds the request. All values in its body are strings, even numbers and booleans, as in Alertmanager. */
-export async function telegramRequest(input: RequestInput<TelegramConfig>): Promise<HttpRequest> {
+interface TelegramMessage {
+  readonly request: HttpRequest
+  /** See `MessageText.plain`. */
+  readonly plainRequest: HttpRequest | undefined
+}
+
+/**
+ * Sends the message. If Telegram cannot parse its markup, such as the `_` in `node_exporter`, sends it as plain text.
+ */
+async function send(attempt: Attempt<TelegramConfig>, { request, plainRequest }: TelegramMessage): Promise<SendResult> {
+  const handling = { name: 'telegram', classify: classifyTelegramResponse }
+  const { result } = await sendOnce(attempt, request, handling)
+  if (result.sent || plainRequest === undefined || !/can't parse entities/i.test(result.error)) return result
+  attempt.reportMistake?.(`message is not valid in parse_mode ${attempt.config.parseMode}: ${result.error}`)
+  return (await sendOnce(attempt, plainRequest, handling)).result
+}
+
+/** Builds the requests. All values in their bodies are strings, even numbers and booleans, as in Alertmanager. */
+async function telegramMessage(input: RequestInput<TelegramConfig>): Promise<TelegramMessage> {
   const { config } = input
-  const { text, parseMode } = messageText(input)
+  const { text, parseMode, plain } = messageText(input)
   const token = await readBotToken(input)
   const chat = await readChatId(input)
-  const message = {
-    chat_id: chat,
-    text,
-    disable_web_page_preview: 'true',
-    ...(config.disableNotifications ? { disable_notification: 'true' } : {}),
-    ...(parseMode === '' ? {} : { parse_mode: parseMode }),
-    ...(config.messageThreadId === 0 ? {} : { message_thread_id: String(config.messageThreadId) }),
+  const requestWith = (text: string, parseMode: string): HttpRequest => {
+    const message = {
+      chat_id: chat,
+      text,
+      disable_web_page_preview: 'true',
+      ...(config.disableNotifications ? { disable_notification: 'true' } : {}),
+      ...(parseMode === '' ? {} : { parse_mode: parseMode }),
+      ...(config.messageThreadId === 0 ? {} : { message_thread_id: String(config.messageThreadId) }),
+    }
+    return { ...postJson(`${config.apiUrl}/bot${token}/sendMessage`, message), secrets: [token] }
   }
-  return { ...postJson(`${config.apiUrl}/bot${token}/sendMessage`, message), secrets: [token] }
+  return {
+    request: requestWith(text, parseMode),
+    plainRequest: plain === undefined ? undefined : requestWith(plain, ''),
+  }
 }
 
 async function readBotToken({ config, readFile }: RequestInput<TelegramConfig>): Promise<string> {

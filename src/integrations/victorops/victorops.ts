@@ -7,9 +7,10 @@ import { defineIntegration, type RequestInput } from '../contract.ts'
 import { overHttp } from '../http/over-http.ts'
 import { appendPath, withTrailingSlash } from '../http/request-url.ts'
 import { inheritSecret } from '../inherit-secret.ts'
+import { type FieldRenderer, fieldRenderer, repairing } from '../rendering/field-renderer.ts'
 import { groupHash } from '../rendering/group-hash.ts'
-import { optionRenderer, type RenderOption } from '../rendering/option-renderer.ts'
 import { type Payload, payloadOf } from '../rendering/payload.ts'
+import { type PriorityScale, priorityOfWorst } from '../rendering/render-priority.ts'
 import { renderWithin } from '../rendering/render-within.ts'
 import { codePoints } from '../rendering/truncate.ts'
 import { victoropsGlobals } from './globals.ts'
@@ -40,40 +41,47 @@ export const victorops = defineIntegration({
 /** VictorOps's limit for the state message, in characters. */
 const maxMessageLength = 20_480
 
-const messageTypes: ReadonlySet<string> = new Set(['INFO', 'WARNING', 'CRITICAL'])
+const messageTypes: PriorityScale = {
+  valid: ['INFO', 'WARNING', 'CRITICAL'],
+  byLevel: { critical: 'CRITICAL', warning: 'WARNING', other: 'CRITICAL', info: 'INFO' },
+}
 
 export async function victoropsRequest(input: RequestInput<VictoropsConfig>): Promise<HttpRequest> {
   const { config, readFile } = input
   const key = config.apiKey?.reveal() ?? (await readFile('api_key_file', config.apiKeyFile))
   const payload = payloadOf(input)
-  const render = optionRenderer(input, payload)
+  const render = fieldRenderer(input, payload)
   return {
     method: 'POST',
-    url: appendPath(config.apiUrl ?? '', `${key}/${render('routing_key', config.routingKey)}`),
+    url: appendPath(config.apiUrl ?? '', `${key}/${render.strict('routing_key', config.routingKey)}`),
     headers: { 'Content-Type': 'application/json' },
     body: `${goJson(victoropsEvent(input, payload, render))}\n`,
     secrets: [key],
   }
 }
 
-function victoropsEvent(input: RequestInput<VictoropsConfig>, payload: Payload, render: RenderOption): JsonValue {
+function victoropsEvent(input: RequestInput<VictoropsConfig>, payload: Payload, render: FieldRenderer): JsonValue {
   const { config } = input
   // This object has no prototype, because a custom field may be named __proto__.
   const fields: Record<string, JsonValue> = Object.assign(Object.create(null), {
-    message_type: payload.status === 'resolved' ? 'RECOVERY' : messageType(render('message_type', config.messageType)),
+    message_type: payload.status === 'resolved' ? 'RECOVERY' : messageType(config.messageType, payload, render),
     entity_id: groupHash(payload.groupKey),
-    entity_display_name: render('entity_display_name', config.entityDisplayName),
+    // Without a name, the incident shows only the hash in `entity_id`.
+    entity_display_name: config.entityDisplayName && render.required('entity_display_name', config.entityDisplayName),
     state_message: renderWithin(input, payload, {
       option: 'state_message',
       template: config.stateMessage,
       limit: codePoints(maxMessageLength),
     }),
-    monitoring_tool: render('monitoring_tool', config.monitoringTool),
+    monitoring_tool: render.optional('monitoring_tool', config.monitoringTool),
   })
-  for (const [name, template] of config.customFields) fields[name] = render(`custom_fields.${name}`, template)
+  for (const [name, template] of config.customFields) fields[name] = render.text(`custom_fields.${name}`, template)
   return fields
 }
 
-function messageType(text: string): string {
-  return messageTypes.has(text) ? text : 'CRITICAL'
+/** As in Alertmanager, an invalid value means `CRITICAL`. */
+function messageType(template: string, payload: Payload, render: FieldRenderer): string {
+  const text =
+    repairing(payload, () => render.strict('message_type', template)) ?? priorityOfWorst(payload, messageTypes)
+  return messageTypes.valid.includes(text) ? text : 'CRITICAL'
 }

@@ -7,8 +7,8 @@ import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
 import { defineIntegration, type RequestInput } from '../contract.ts'
 import { overHttp } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
+import { fieldRenderer } from '../rendering/field-renderer.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
-import { optionRenderer } from '../rendering/option-renderer.ts'
 import { payloadOf } from '../rendering/payload.ts'
 import { renderWithin } from '../rendering/render-within.ts'
 import { utf8Bytes } from '../rendering/truncate.ts'
@@ -39,11 +39,11 @@ export const webex = defineIntegration({
 export function webexRequest(input: RequestInput<WebexConfig>): HttpRequest {
   const { config } = input
   const payload = { ...payloadOf(input), markup: markups.commonMark }
-  const render = optionRenderer(input, payload)
+  const render = fieldRenderer(input, payload)
   const markdown = renderWithin(input, payload, {
     option: 'message',
     template: config.message,
     limit: utf8Bytes(maxMessageBytes),
   })
-  return postJson(config.apiUrl ?? '', { markdown, ...omitEmpty({ roomId: render('room_id', config.roomId) }) })
+  return postJson(config.apiUrl ?? '', { markdown, ...omitEmpty({ roomId: render.strict('room_id', config.roomId) }) })
 }

@@ -42,10 +42,24 @@ describe.each(vendorCases.map((vendor) => [vendor.vendor, vendor] as const))('%s
       const recorded = recording.cases[one.name] ?? []
       await using server = await vendorServer(vendor, one)
       await sendAll(vendor, one, server.addresses)
+      if (one.repair) return expect(server.requests()).toEqual(await requestsAfterRepair(vendor, one, one.repair))
       const expected = one.ours?.requests(recorded) ?? recorded
       expect(server.requests()).toEqual(vendor.ours?.requests(expected, one) ?? expected)
     })
 })
+
+async function requestsAfterRepair(
+  vendor: VendorCases,
+  one: IntegrationCase,
+  [mistake, replacement]: NonNullable<IntegrationCase['repair']>,
+) {
+  const config = one.config.replaceAll(mistake, replacement)
+  expect(config).not.toBe(one.config)
+  await using server = await vendorServer(vendor, one)
+  await sendAll(vendor, { ...one, config }, server.addresses)
+  expect(server.requests()).not.toEqual([])
+  return server.requests()
+}
 
 /** Sends every step until it is taken or given up, handing on what the integration remembers. */
 async function sendAll(vendor: VendorCases, one: IntegrationCase, addresses: CaseAddresses): Promise<void> {

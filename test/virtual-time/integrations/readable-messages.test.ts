@@ -193,6 +193,17 @@ test.each([
   expect(sent.body.length).toBeLessThan(1200)
 })
 
+test.each([
+  ['{"success":true}', 1],
+  ['{"success":false,"error":"invalid"}', 1],
+  ['{"ok":false}', 1],
+  ['', 1],
+  ['{"ok":false,"error":"invalid_attachments"}', 2],
+])('after a chat behind slack_configs has answered 200 %s, it has had %i requests', async (body, count) => {
+  const { requests } = await sendWithExample('slack', delivery(3), {}, [{ status: 200, headers: {}, body }])
+  expect(requests).toBe(count)
+})
+
 test('with threading, the subject of a mail changes only in square brackets', async () => {
   const alerts = ['Lag', 'Down'].map((alertname, n) =>
     deliveredAlert({ alertname, namespace: 'orders', pod: `api-${n}` }),

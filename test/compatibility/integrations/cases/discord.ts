@@ -1,6 +1,14 @@
 // Notifications to Discord.
 
-import { firing, plain, responseCases, several, standardCases, type VendorCases } from './integration-case.ts'
+import {
+  builtInText,
+  firing,
+  plain,
+  responseCases,
+  several,
+  standardCases,
+  type VendorCases,
+} from './integration-case.ts'
 import { shortenRuns } from './shorten-runs.ts'
 
 const entry = '{webhook_url: "http://HOST/api/webhooks/1/x"}'
@@ -46,7 +54,12 @@ export const discordCases: VendorCases = {
       files: { url: ' http://HOST/from-file?a=b \n' },
     },
     { name: 'webhook_url_file that is not there', config: '{webhook_url_file: FILE/nowhere}', silent: true },
-    { name: 'a template that fails', config: '{webhook_url: "http://HOST/x", title: "{{ .Nothing }}"}', silent: true },
+    {
+      name: 'a template that fails',
+      repair: ['{{ .Nothing }}', builtInText],
+      config: '{webhook_url: "http://HOST/x", title: "{{ .Nothing }}"}',
+      silent: true,
+    },
     ...responseCases(entry),
   ],
 }

@@ -36,8 +36,10 @@ export interface IntegrationCase {
   readonly repeatInterval?: string
   /** One firing `plain` alert unless set. */
   readonly steps?: readonly PostedStep[]
-  /** No request is expected. */
+  /** Alertmanager makes no request. */
   readonly silent?: true
+  /** Tocsin repairs a field. It sends what it would send after this replacement in `config`. */
+  readonly repair?: readonly [mistake: string | RegExp, replacement: string]
   /**
    * For a difference on purpose, or one between the recorded version and 0.34: the reason, and the expected requests.
    */
@@ -177,6 +179,9 @@ export function responseCases(
 export function replacing(why: string, recorded: string | RegExp, ours: string): NonNullable<IntegrationCase['ours']> {
   return { why, requests: (requests) => JSON.parse(JSON.stringify(requests).replaceAll(recorded, ours)) }
 }
+
+/** What replaces a field whose template fails for the `plain` alert. */
+export const builtInText = 'FIRING: Plain on db-1 (template failed)'
 
 /** Alertmanager retries a 429 only for four vendors. */
 const retriedByTocsin: NonNullable<IntegrationCase['ours']> = {

@@ -1,7 +1,9 @@
 // Notifications to Jira. The responses of a case are in the order of the requests: search, issue, transitions,
 // transition.
 
+import { atlassianDocument } from '../../../../src/integrations/jira/atlassian-document.ts'
 import {
+  builtInText,
   type CannedResponse,
   firing,
   type IntegrationCase,
@@ -127,7 +129,12 @@ const cases: readonly IntegrationCase[] = [
   },
   { name: 'two issues', config: minimal, responses: [json({ issues: [{ key: 'P-2' }, { key: 'P-1' }] })] },
   { name: 'a key with odd characters', config: minimal, responses: [json({ issues: [{ key: 'P-1?x=ü y/../z' }] })] },
-  { name: 'v3 with a text', config: entry('description: text', 'rest/api/3/'), responses: [nothing] },
+  {
+    name: 'v3 with a text',
+    repair: ['description: text', `description: '${JSON.stringify(atlassianDocument(builtInText))}'`],
+    config: entry('description: text', 'rest/api/3/'),
+    responses: [nothing],
+  },
   {
     name: 'v3 with a document',
     config: entry(`description: '{"type": "doc", "content": [{"text": "<b>&"}], "n": 1.50}'`, 'rest/api/3'),
@@ -136,7 +143,11 @@ const cases: readonly IntegrationCase[] = [
   { name: 'v3 with a number', config: entry(`description: ' 5 '`, 'rest/api/3') },
   { name: 'v2 with a blank', config: entry(`description: '  '`) },
   { name: 'v2 without a description', config: entry(`description: ''`) },
-  { name: 'v2 without anything', config: entry(`description: '', summary: '', priority: ''`) },
+  {
+    name: 'v2 without anything',
+    repair: ["summary: ''", `summary: '${builtInText}'`],
+    config: entry(`description: '', summary: '', priority: ''`),
+  },
   { name: 'the cloud', config: entry('api_type: cloud') },
   { name: 'the cloud at v3', config: entry(`api_type: cloud, description: ''`, 'rest/api/3') },
   { name: 'a datacenter', config: entry('api_type: datacenter', 'jira//rest/api/2/') },
@@ -147,7 +158,11 @@ const cases: readonly IntegrationCase[] = [
   { name: 'no path', config: '{api_url: "http://HOST", project: P, issue_type: Bug}' },
   { name: 'a path with escapes', config: '{api_url: "http://HOST/a%2Fb/ü c/", project: P, issue_type: Bug}' },
   { name: 'long texts', config: entry(`summary: "${'ü'.repeat(256)}", description: "${'ä'.repeat(32_770)}"`) },
-  { name: 'a template that fails', config: entry(`priority: '{{ template "none" }}'`) },
+  {
+    name: 'a template that fails',
+    repair: ['{{ template "none" }}', ''],
+    config: entry(`priority: '{{ template "none" }}'`),
+  },
   {
     name: 'a project that fails',
     config: entry(`issue_type: B, project: '{{ template "none" }}'`).replace('project: P, issue_type: Bug, ', ''),

@@ -1,6 +1,7 @@
 // Notifications to Mattermost.
 
 import {
+  builtInText,
   firing,
   type IntegrationCase,
   plain,
@@ -91,7 +92,12 @@ export const mattermostCases: VendorCases = {
       files: { url: '\n' },
       silent: true,
     },
-    { name: 'a template that fails', config: '{webhook_url: "http://HOST/x", text: "{{ .Nothing }}"}', silent: true },
+    {
+      name: 'a template that fails',
+      repair: ['{{ .Nothing }}', builtInText],
+      config: '{webhook_url: "http://HOST/x", text: "{{ .Nothing }}"}',
+      silent: true,
+    },
     { name: 'a global URL', config: '{channel: c}', global: 'mattermost_webhook_url: http://HOST/global' },
     ...responseCases(entry),
   ],

@@ -1,6 +1,7 @@
 // Notifications to Microsoft Teams, through a connector and through a workflow.
 
 import {
+  builtInText,
   firing,
   plain,
   responseCases,
@@ -38,7 +39,12 @@ function teamsCases(vendor: string, options: readonly string[], runs: readonly n
         files: { url: ' http://HOST/from-file?a=b \n' },
       },
       { name: 'webhook_url_file that is not there', config: '{webhook_url_file: FILE/nowhere}', silent: true },
-      { name: 'a template that fails', config: '{webhook_url: "http://HOST/x", text: "{{ .Nothing }}"}', silent: true },
+      {
+        name: 'a template that fails',
+        repair: ['{{ .Nothing }}', builtInText],
+        config: '{webhook_url: "http://HOST/x", text: "{{ .Nothing }}"}',
+        silent: true,
+      },
       ...responseCases(entry),
     ],
   }

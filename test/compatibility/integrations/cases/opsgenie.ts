@@ -1,6 +1,7 @@
 // Notifications to Opsgenie.
 
 import {
+  builtInText,
   firing,
   type IntegrationCase,
   odd,
@@ -36,6 +37,7 @@ const cases: readonly IntegrationCase[] = [
   { name: 'a key file that is not there', config: '{api_url: "http://HOST/", api_key_file: FILE/key}', silent: true },
   {
     name: 'a template that fails',
+    repair: ['{{ template "none" }}', builtInText],
     config: `{api_url: "http://HOST/", api_key: k, note: '{{ template "none" }}'}`,
     silent: true,
   },
@@ -46,6 +48,7 @@ const cases: readonly IntegrationCase[] = [
   },
   {
     name: 'empty texts',
+    repair: ["message: ''", `message: '${builtInText}'`],
     config: `{api_url: "http://HOST/", api_key: k, message: '', description: '', source: '', update_alerts: true}`,
   },
   { name: 'a long message', config: `{api_url: "http://HOST/", api_key: k, message: "${'ü'.repeat(131)}"}` },

@@ -1,6 +1,7 @@
 // Notifications to PagerDuty: for API v2, and for v1 through a proxy, since its URL is fixed.
 
 import {
+  builtInText,
   firing,
   type IntegrationCase,
   odd,
@@ -39,16 +40,19 @@ const cases: readonly IntegrationCase[] = [
   },
   {
     name: 'a template that fails',
+    repair: ['{{ template "none" }}', builtInText],
     config: `{url: "http://HOST/enqueue", routing_key: k, class: '{{ template "none" }}'}`,
     silent: true,
   },
   {
     name: 'details that fail',
+    repair: ['{{ template "none" }}', `"${builtInText}"`],
     config: `{url: "http://HOST/enqueue", routing_key: k, details: {a: '{{ template "none" }}'}}`,
     silent: true,
   },
   {
     name: 'empty texts',
+    repair: [/(description|source): ''/g, `$1: '${builtInText}'`],
     config: `{url: "http://HOST/enqueue", routing_key: k, client: '', client_url: '', description: '', source: '', severity: ''}`,
   },
   {
@@ -102,6 +106,7 @@ const cases: readonly IntegrationCase[] = [
   },
   {
     name: 'v1 with empty texts',
+    repair: ["description: ''", `description: '${builtInText}'`],
     config: `{service_key: k, description: '', client: '', client_url: '', ${throughProxy}}`,
   },
   {

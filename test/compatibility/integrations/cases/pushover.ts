@@ -56,7 +56,12 @@ const cases: readonly IntegrationCase[] = [
     config: `{user_key_file: FILE/user, token: t, ${throughProxy}}`,
     silent: true,
   },
-  { name: 'a template that fails', config: entry(`sound: '{{ template "none" }}'`), silent: true },
+  {
+    name: 'a template that fails',
+    repair: ['{{ template "none" }}', ''],
+    config: entry(`sound: '{{ template "none" }}'`),
+    silent: true,
+  },
   { name: 'empty texts', config: entry(`title: '', message: ' ', url: '', priority: ''`) },
   { name: 'durations below a second', config: entry('retry: 999ms, expire: 1.9s, ttl: 999ms') },
   { name: 'a ttl of a second', config: entry('ttl: 1s') },

@@ -1,6 +1,7 @@
 // Notifications to Rocket.Chat.
 
 import {
+  builtInText,
   firing,
   plain,
   replacing,
@@ -58,6 +59,7 @@ export const rocketchatCases: VendorCases = {
     },
     {
       name: 'a template that fails',
+      repair: ['{{ .Nothing }}', builtInText],
       config: '{api_url: "http://HOST", token: tok, token_id: id, text: "{{ .Nothing }}"}',
       silent: true,
     },

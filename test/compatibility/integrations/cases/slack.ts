@@ -1,6 +1,7 @@
 // Notifications to Slack. A proxy plays slack.com itself, where alone messages can be updated.
 
 import {
+  builtInText,
   externalURL,
   firing,
   type IntegrationCase,
@@ -64,17 +65,17 @@ function failingAt(option: string): IntegrationCase {
     name: `a template that fails: ${option}`,
     config: JSON.stringify({ api_url: 'http://HOST/x', ...options }),
     ours: {
-      why: 'only the option is lost, with its partial output; Alertmanager also loses all later ones',
-      requests: (recorded) => recorded.map((request) => ({ ...request, json: messageWithout(option) })),
+      why: 'only the option is repaired; Alertmanager sends its partial output, and loses all later ones',
+      requests: (recorded) => recorded.map((request) => ({ ...request, json: repairedMessage(option) })),
     },
   }
 }
 
 /**
- * What Alertmanager sends if only the last option fails, but without `option` instead. The footer is sent even when it
- * is empty.
+ * What Alertmanager sends if only the last option fails, but with `option` repaired instead. The footer is sent even
+ * when it is empty.
  */
-function messageWithout(option: string): unknown {
+function repairedMessage(option: string): unknown {
   const name = `a template that fails: ${option}`
   const title = `[FIRING:1] Plain (${name} db-1 critical)`
   const link = `${externalURL}/#/alerts?${new URLSearchParams({ receiver: `to ${name}` })}`
@@ -92,11 +93,14 @@ function messageWithout(option: string): unknown {
     mrkdwn_in: ['fallback', 'pretext', 'text'],
   }
   const message = { channel: 'c', username: 'Alertmanager', icon_emoji: 'e', text: 'm' }
-  return {
-    ...message,
-    [option === 'message_text' ? 'text' : option]: undefined,
-    attachments: [{ ...attachment, [option]: undefined, footer: '' }],
-  }
+  const value = ['title', 'pretext', 'footer', 'message_text'].includes(option) ? builtInText : undefined
+  if (option in message || option === 'message_text')
+    return {
+      ...message,
+      [option === 'message_text' ? 'text' : option]: value,
+      attachments: [{ ...attachment, footer: '' }],
+    }
+  return { ...message, attachments: [{ ...attachment, footer: '', [option]: value }] }
 }
 
 const long = { ...plain, annotations: { summary: `ä${'😀'.repeat(1200)}` } }

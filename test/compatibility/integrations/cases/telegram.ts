@@ -1,6 +1,7 @@
 // Notifications to Telegram.
 
 import {
+  builtInText,
   firing,
   type IntegrationCase,
   odd,
@@ -78,6 +79,7 @@ export const telegramCases: VendorCases = {
     },
     {
       name: 'a template that fails',
+      repair: ['{{ .Nothing }}', builtInText],
       config: '{api_url: "http://HOST", bot_token: t, chat_id: 1, message: "{{ .Nothing }}"}',
       silent: true,
     },

@@ -1,6 +1,7 @@
 // Notifications to VictorOps.
 
 import {
+  builtInText,
   firing,
   type IntegrationCase,
   odd,
@@ -52,6 +53,7 @@ const cases: readonly IntegrationCase[] = [
   },
   {
     name: 'a message that fails',
+    repair: ['{{ template "none" }}', builtInText],
     config: `{api_url: "http://HOST/", api_key: k, routing_key: r, state_message: '{{ template "none" }}'}`,
     silent: true,
   },

@@ -1,6 +1,14 @@
 // Notifications to Webex.
 
-import { firing, plain, responseCases, several, standardCases, type VendorCases } from './integration-case.ts'
+import {
+  builtInText,
+  firing,
+  plain,
+  responseCases,
+  several,
+  standardCases,
+  type VendorCases,
+} from './integration-case.ts'
 import { shortenRuns } from './shorten-runs.ts'
 
 const http = 'http_config: {authorization: {credentials: tok}}'
@@ -38,6 +46,7 @@ export const webexCases: VendorCases = {
     },
     {
       name: 'a template that fails',
+      repair: ['{{ .Nothing }}', builtInText],
       config: `{api_url: "http://HOST", room_id: r, message: "{{ .Nothing }}", ${http}}`,
       silent: true,
     },

@@ -1,6 +1,7 @@
 // Notifications to WeChat, with the access token that it issues.
 
 import {
+  builtInText,
   firing,
   type IntegrationCase,
   partlyResolved,
@@ -62,6 +63,7 @@ export const wechatCases: VendorCases = {
     },
     {
       name: 'a template that fails for the message',
+      repair: ['{{ .Nothing }}', builtInText],
       config: '{api_url: "http://HOST", api_secret: s, corp_id: c, message: "{{ .Nothing }}"}',
     },
     {

@@ -8,7 +8,6 @@ route:
     # Alerts such as Watchdog always fire, so their incident would never close.
     - { receiver: nobody, matchers: [severity="none"] }
 receivers:
-  - name: nobody
   - name: pagerduty
     pagerduty_configs:
       - routing_key_file: /etc/tocsin/secrets/pagerduty-key
@@ -22,3 +21,4 @@ receivers:
           {{- end }}{{ $worst }}
         class: '{{ .CommonLabels.alertname }}'
         component: '{{ .CommonLabels.job }}'
+  - name: nobody

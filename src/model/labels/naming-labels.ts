@@ -100,7 +100,13 @@ export function namingLabels(
     places = places.filter((name) => name !== region)
   }
   const unnamed = sets.find((each) => differing.length > 0 && differing.every((name) => each.get(name) === ''))
-  const names = [...new Set([...host, ...differing, ...order(unnamed?.names.filter(isName) ?? []).slice(0, 1)])]
+  const names = [
+    ...new Set([
+      ...host,
+      ...differing,
+      ...order(unnamed?.names.filter((name) => isName(name) && !name.startsWith('__')) ?? []).slice(0, 1),
+    ]),
+  ]
   return { order, host, names, places, partial: names.filter((name) => sets.some((each) => each.get(name) === '')) }
 }
 

@@ -18,7 +18,7 @@ export function textsOf(annotations: LabelSet): readonly string[] {
   return [...sentencesOf(annotations), ...others.map((name) => `${name}: ${read(name)}`)]
 }
 
-/** Whether an annotation, or its text, is one that Grafana has added for itself. */
+/** Whether a label, an annotation or its text is one that Grafana has added for itself. */
 export function isInternal(text: string): boolean {
   return /^__\w+__/.test(text)
 }

@@ -104,7 +104,8 @@ test('resolved alerts can be distinguished, with their places, and a short text 
     expect(new Set(names).size, names.join('; ')).toBe(alerts.length)
     const message = titleOf(resolved) + writeText(resolved, markups.plain, 1000).text
     const places = alerts.flatMap(({ labels }) => [labels.get('namespace'), labels.get('cluster')])
-    expect([...groupLabels.values, ...places].filter((value) => !message.includes(value))).toEqual([])
+    const { values } = groupLabels.filter((name) => !name.startsWith('__'))
+    expect([...values, ...places].filter((value) => !message.includes(value))).toEqual([])
   }
 })
 

@@ -1,10 +1,11 @@
-// Words what a message is about, and each of its alerts, by their labels. The labels that are in no name are listed.
-// The functions are pure.
+// Words what a message is about, and each of its alerts, by their labels. The labels that are in no name are listed,
+// except for Grafana's internal ones, such as `__alert_rule_uid__`. The functions are pure.
 
 import type { Alert } from '../alert.ts'
 import { isIdentifying } from '../labels/distinguishing-labels.ts'
 import { alertNameLabel, LabelSet } from '../labels/label-set.ts'
 import { type NamingLabels, namingLabels, placeNames } from '../labels/naming-labels.ts'
+import { isInternal } from './annotation-texts.ts'
 
 /** A longer subject may be cut, so the list of labels repeats what it says. */
 const maxSubjectLength = 120
@@ -59,7 +60,8 @@ export function nameAlerts(alerts: readonly Described[], groupLabels: LabelSet):
   const what = listed([...kinds.keys()])
   const subject = what + phrase('on', host, sample) + phrase('in', places, sample)
   const inSubject = [alertNameLabel, ...host, ...places]
-  const groupRest = shared.filter((name) => isOfGroup(name) && !inSubject.includes(name))
+  const listedShared = shared.filter((name) => !isInternal(name))
+  const groupRest = listedShared.filter((name) => isOfGroup(name) && !inSubject.includes(name))
   const ownAmong = (names: readonly string[], labels: LabelSet): readonly string[] =>
     names.filter((name) => labels.get(name) !== '' && !shared.includes(name))
   const changingHost = host.filter((name) => !isOfGroup(name))
@@ -69,7 +71,7 @@ export function nameAlerts(alerts: readonly Described[], groupLabels: LabelSet):
       ? changingHost.map((name) => worded(sample, name)).join()
       : what + phrase('on', changingHost, sample),
     groupRest: groupRest.map((name) => pair(sample, name)),
-    shared: Array.from(new Set([...groupRest, ...shared]), (name) => ({
+    shared: Array.from(new Set([...groupRest, ...listedShared]), (name) => ({
       pair: pair(sample, name),
       isRepeated: inSubject.includes(name) && subject.length <= maxSubjectLength,
     })),
@@ -87,8 +89,9 @@ export function nameAlerts(alerts: readonly Described[], groupLabels: LabelSet):
     ownLabels(labels) {
       const pattern = patternFor(labels)
       const inName = [alertNameLabel, ...pattern.names, ...placeNames]
+      const shown = labels.names.filter((name) => !isInternal(name) || inName.includes(name))
       return pattern
-        .order(ownAmong(labels.names, labels))
+        .order(ownAmong(shown, labels))
         .map((name) => ({ pair: pair(labels, name), isRepeated: inName.includes(name) }))
     },
   }

@@ -4,6 +4,7 @@
 //   [ESCALATED] DiskFull on db-7 in eu-1: 1 new (critical), 2 still firing - team=storage
 
 import { LabelSet } from '../labels/label-set.ts'
+import { isInternal } from './annotation-texts.ts'
 import type { Outline } from './outline.ts'
 import { oneLine } from './shorten.ts'
 import { nameAlerts } from './subject.ts'
@@ -30,8 +31,10 @@ export function titleOf({ occasions, subject, counts, groupRest, groupLabels }: 
   )
   const labels = groupRest.map((pair) => oneLine(pair, maxLength))
   const listed = (count: number): string => (count === 0 ? '' : ` - ${labels.slice(0, count).join(', ')}`)
-  if (listed(labels.length).length <= forLabels) return start + whole + end + listed(labels.length)
-  const id = counts === '' && labels.length === 0 ? '' : ` (group ${groupLabels.fingerprint.slice(-6)})`
+  // `groupRest` lacks Grafana's internal labels, in which two groups may differ.
+  const hasHidden = groupLabels.names.some(isInternal)
+  if (!hasHidden && listed(labels.length).length <= forLabels) return start + whole + end + listed(labels.length)
+  const id = !hasHidden && counts === '' && labels.length === 0 ? '' : ` (group ${groupLabels.fingerprint.slice(-6)})`
   let count = 0
   while (count < labels.length && listed(count + 1).length + id.length <= forLabels) count++
   return start + oneLine(whole, Math.max(20, left - id.length)) + end + listed(count) + id

@@ -277,6 +277,35 @@ test.each(['email', 'slack'])("of Grafana's internal annotations, %s has only th
   expect(new Set(decodedMail(sent).match(/__\w+__/g))).toEqual(new Set(['__values__']))
 })
 
+describe.each(['email', 'slack'])("Grafana's internal labels in %s", (name) => {
+  const alert = (instance: string, uid: string) =>
+    deliveredAlert({ alertname: 'Disk', instance, __alert_rule_uid__: uid, __grafana_receiver__: 'ops' })
+  const partsOf = async (alerts: ReturnType<typeof alert>[], groupLabels?: (typeof alerts)[0]['labels']) => {
+    const delivery = readable(alerts)
+    const notification = { ...delivery.notification, ...(groupLabels && { groupLabels }) }
+    const sent = await sendWithExample(name, { ...delivery, notification })
+    const whole = decodedMail(sent)
+    return { whole, shown: whole.replace(/https?:[^\s"|]*/g, '') }
+  }
+
+  test('are left out, except from links', async () => {
+    const { whole, shown } = await partsOf([alert('db-1', 'be2y'), alert('db-2', 'ce9x')])
+    expect(shown).not.toMatch(/__|be2y|ce9x/)
+    expect(whole).toContain('__alert_rule_uid__')
+  })
+
+  test('are left out if the group has them', async () => {
+    const one = alert('db-1', 'be2y')
+    expect((await partsOf([one], one.labels)).shown).not.toMatch(/__\w+__|be2y/)
+  })
+
+  test('are shown if nothing else tells two alerts apart', async () => {
+    const { shown } = await partsOf([alert('db-1', 'be2y'), alert('db-1', 'ce9x')])
+    expect(shown).toMatch(/__alert_rule_uid__=be2y.*__alert_rule_uid__=ce9x/s)
+    expect(shown).not.toContain('__grafana_receiver__')
+  })
+})
+
 test('a text is not cut inside a URL', async () => {
   const annotations = { logs: `https://logs.example/${'x'.repeat(1500)}` }
   const { form } = await sendWithExample('pushover', readable([deliveredAlert({ alertname: 'Disk' }, { annotations })]))

@@ -7,6 +7,7 @@ import type { HttpRequest, HttpResponse } from '../../platform/network/network.t
 import { defineIntegration, type RequestInput } from '../contract.ts'
 import { classifyByStatus } from '../http/classify-response.ts'
 import { overHttp } from '../http/over-http.ts'
+import { changesFirst } from '../rendering/alert-priority.ts'
 import { fitAlerts } from '../rendering/fit-alerts.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { type Payload, payloadJson, payloadOf } from '../rendering/payload.ts'
@@ -47,6 +48,7 @@ export async function incidentioRequest(input: RequestInput<IncidentioConfig>): 
 function bodyWithinLimit(payload: Payload, more: string): string {
   return fitAlerts(payload, {
     max: maxBodyBytes,
+    order: changesFirst,
     render: (part) => payloadJson(part, { version: '1', more }),
     fits: (body) => Buffer.byteLength(body) <= maxBodyBytes,
   }).message

@@ -4,7 +4,7 @@
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { markups } from '../../model/message/markup.ts'
 import { IntegrationError } from '../contract.ts'
-import { byPriority } from './alert-priority.ts'
+import { forPeople } from './alert-priority.ts'
 import { type Fitting, fitOutline } from './fit-outline.ts'
 import { largest } from './largest.ts'
 import type { Payload } from './payload.ts'
@@ -36,7 +36,7 @@ interface Extent {
 }
 
 /**
- * Renders the message. If it is too long, renders it with as many alerts as fit, in the order of `byPriority`, and
+ * Renders the message. If it is too long, renders it with as many alerts as fit, the most important first, and
  * reports which these are. Long annotations are shortened first, so that one description of 6 KB does not push out the
  * other alerts. The status and the common labels stay those of all alerts. If not even one alert fits, the result is
  * still too long.
@@ -45,9 +45,13 @@ interface Extent {
 export function fitAlerts(all: Payload, fitting: Fitting, forOutline: Fitting = fitting): Fitted {
   const { message, payload } = fitOutline(all, forOutline)
   const whole = { message, isShortened: false }
-  if (payload.alerts.length <= 1 || fitting.fits(message)) return whole
+  if (payload.alerts.length <= 1) return whole
+  const { render, fits, visibleBytes } = fitting
   try {
-    return fitFirstAlerts(sorted(payload), fitting) ?? whole
+    if (!fits(message)) return fitFirstAlerts(sorted(payload, fitting), fitting) ?? whole
+    if (visibleBytes === undefined || Buffer.byteLength(message) <= visibleBytes) return whole
+    const reordered = render(sorted(payload, fitting))
+    return fits(reordered) ? { message: reordered, isShortened: false } : whole
   } catch (error) {
     // A template with `index .Alerts 2` fails with fewer alerts. A truncated message is better than none.
     if (error instanceof IntegrationError) return whole
@@ -90,7 +94,7 @@ export function fitAlertsAndTexts(all: Payload, fitting: Fitting): string {
   const { render, fits } = fitting
   let { message } = fitAlerts(all, fitting)
   if (fits(message)) return message
-  const payload = sorted(all)
+  const payload = sorted(all, fitting)
   const most = message.length
   const stages: readonly ((size: number) => Extent)[] = [
     (size) => ({ count: 1, annotations: minLabelLength + size, withLinks: 1 }),
@@ -110,8 +114,8 @@ export function ellipsisFor({ markup }: Payload): string {
   return markup === markups.sms ? '...' : '…'
 }
 
-function sorted(payload: Payload): Payload {
-  return { ...payload, alerts: byPriority(payload.alerts, payload.hasSummary) }
+function sorted(payload: Payload, { order = forPeople }: Fitting): Payload {
+  return { ...payload, alerts: order(payload.alerts, payload.hasSummary) }
 }
 
 function partOf(payload: Payload, extent: Extent): Payload {

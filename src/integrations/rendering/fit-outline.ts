@@ -2,6 +2,7 @@
 // prints stays.
 
 import type { Alert } from '../../model/alert.ts'
+import type { AlertOrder } from './alert-priority.ts'
 import type { Payload } from './payload.ts'
 
 /** How a message is made and measured. */
@@ -10,6 +11,12 @@ export interface Fitting {
   readonly fits: (message: string) => boolean
   /** The limit, roughly in characters. The search begins there. */
   readonly max: number
+  /** Which alerts are kept if not all fit. Defaults to `forPeople`. */
+  readonly order?: AlertOrder
+  /**
+   * In bytes. The service accepts a longer message but hides its end, so the most important alerts have to be first.
+   */
+  readonly visibleBytes?: number | undefined
 }
 
 /** Below this, nothing more can be left out. */

@@ -13,7 +13,7 @@ import { spokenTimes } from '../../model/message/spoken-time.ts'
 import { titleOf } from '../../model/message/title.ts'
 import type { Delivery, NotificationReason } from '../../model/notification.ts'
 import { type DataExtensions, markupOf, readableMood } from '../../platform/template/data-extensions.ts'
-import { byPriority } from './alert-priority.ts'
+import { changesFirst } from './alert-priority.ts'
 
 export interface Payload extends DataExtensions {
   /** The receiver's name, with the special characters of regular expressions escaped. */
@@ -114,7 +114,7 @@ export function selectAlerts(
   // The labels of a route are rendered for a notification that has no path yet.
   const kind = notification.path?.kind ?? 'group'
   const fits = maxAlerts === 0 || all.length <= maxAlerts
-  return { all, alerts: fits ? all : byPriority(all, kind !== 'group').slice(0, maxAlerts), kind }
+  return { all, alerts: fits ? all : changesFirst(all, kind !== 'group').slice(0, maxAlerts), kind }
 }
 
 /**

@@ -12,7 +12,7 @@ import { type Limit, truncateTo } from './truncate.ts'
 
 type Source = Pick<RequestInput<unknown>, 'delivery' | 'externalURL' | 'render'>
 
-export interface ListField {
+export interface ListField extends Pick<Fitting, 'visibleBytes'> {
   readonly option: string
   readonly template: string
   readonly limit: Limit
@@ -31,20 +31,25 @@ export function renderWithin(input: Source, payload: Payload, field: ListField):
 }
 
 /**
- * Renders an option with as many alerts as fit, and says how many are left out. If not even one fits, its text is
- * truncated.
+ * Renders an option with as many alerts as fit, followed by the totals if some are left out. If not even one fits, its
+ * text is truncated.
  * @throws IntegrationError if the template fails
  */
 export function fitList(input: Source, payload: Payload, field: ListField): string {
-  const { limit, outlineLimit = limit } = field
+  const { limit, outlineLimit = limit, visibleBytes } = field
   if (field.template === '') return ''
   const render = listRenderer(input, payload, field)
-  const within = ({ max, sizeOf }: Limit): Fitting => ({ render, max, fits: (text) => sizeOf(text) <= max })
+  const within = ({ max, sizeOf }: Limit): Fitting => ({
+    render,
+    max,
+    visibleBytes,
+    fits: (text) => sizeOf(text) <= max,
+  })
   return truncateList(fitAlerts(payload, within(limit), within(outlineLimit)).message, payload, limit)
 }
 
 /**
- * Returns a function that renders an option, followed by a line such as "… and 3 more alerts". JSON gets no such line,
+ * Returns a function that renders an option, followed by the totals if alerts are left out. JSON gets no such line,
  * and neither does a template that reads `.TruncatedAlerts` itself.
  */
 export function listRenderer(
@@ -52,29 +57,33 @@ export function listRenderer(
   whole: Payload,
   { option, template }: Pick<ListField, 'option' | 'template'>,
 ): Fitting['render'] {
+  let totals: string | undefined
   return (payload) => {
     if (payload.truncatedAlerts === 0) return optionRenderer(input, payload)(option, template)
     let hasCount = false
     const text = optionRenderer(input, { ...payload, onCountRead: () => (hasCount = true) })(option, template)
     const isForProgram = /^\s*["[{]/.test(text) && isJson(text)
-    return hasCount || isForProgram ? text : text + noticeOf(payload, whole)
+    totals ??= totalsLine(whole)
+    return hasCount || isForProgram ? text : text + totals
   }
 }
 
-/** Truncates a list that is too long although it has only one alert. The line that counts the others is kept. */
+/** Truncates a list that is too long although it has only one alert. The line with the totals is kept. */
 export function truncateList(text: string, payload: Payload, limit: Limit): string {
   if (limit.sizeOf(text) <= limit.max) return text
-  const [notice = ''] = /\n\S+ and \d+ more alert[\w ,]*$/.exec(text.slice(-80)) ?? []
-  return truncateTo(text, { ...limit, max: limit.max - limit.sizeOf(notice) }, ellipsisFor(payload)) + notice
+  const line = totalsLine(payload)
+  const kept = text.endsWith(line) ? line : ''
+  return truncateTo(text, { ...limit, max: limit.max - limit.sizeOf(kept) }, ellipsisFor(payload)) + kept
 }
 
 /**
- * A message with one firing and 49 resolved alerts looks like the end of an outage, so the line says how many of the
- * missing alerts fire. It has no character that is markup in any chat.
+ * Returns a line such as "… shortened: 5 firing and 25 resolved in total". It does not count the missing alerts,
+ * because Tocsin cannot know which of the kept ones a template prints. It has no character that is markup in any chat.
  */
-function noticeOf(part: Payload, whole: Payload): string {
-  const firingIn = ({ alerts }: Payload): number => alerts.filter(({ status }) => status === 'firing').length
-  const [count, missing] = [part.truncatedAlerts, firingIn(whole) - firingIn(part)]
-  const detail = missing > 0 && firingIn(part) < part.alerts.length ? `, ${missing} firing` : ''
-  return `\n${ellipsisFor(part)} and ${count} more ${count === 1 ? 'alert' : 'alerts'}${detail}`
+function totalsLine(whole: Payload): string {
+  const byStatus = Object.groupBy(whole.alerts.slice(whole.hasSummary ? 1 : 0), ({ status }) => status)
+  const counts = (['firing', 'resolved'] as const).flatMap((status) =>
+    byStatus[status] ? `${byStatus[status].length} ${status}` : [],
+  )
+  return `\n${ellipsisFor(whole)} shortened: ${counts.join(' and ')} in total`
 }

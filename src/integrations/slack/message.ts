@@ -23,7 +23,10 @@ const maxTitleLength = 1024
 /** Slack's limit for every text of a message, in characters. */
 const maxTextLength = 40_000
 
-/** Slack accepts a longer text in an attachment, but shows only about 8,000 bytes, which would cut off the links. */
+/** Slack accepts a longer text in an attachment, but users report that it shows only about this many bytes. */
+const visibleBytes = 8000
+
+/** The readable text stays well below `visibleBytes`, because its links are at its end. */
 const attachmentTextLimit = utf8Bytes(7000)
 
 /** chat.update refuses a longer `text` with `msg_too_long`. It counts bytes, after it has escaped `&`, `<` and `>`. */
@@ -89,7 +92,7 @@ export async function slackMessage(input: RequestInput<SlackConfig>): Promise<Sl
     )
   const limit = codePoints(maxTextLength)
   const attachment = attachmentOf(config, render, () =>
-    renderList({ option: 'text', template: config.text, limit, outlineLimit: attachmentTextLimit }),
+    renderList({ option: 'text', template: config.text, limit, outlineLimit: attachmentTextLimit, visibleBytes }),
   )
   const channel = render.optional('channel', config.channel)
   const sender = {

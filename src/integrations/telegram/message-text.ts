@@ -19,7 +19,7 @@ const maxBytes = 32_768
 
 /**
  * Telegram refuses a message whose hidden addresses take about 9,500 bytes, and ignores all formats and links after the
- * hundredth.
+ * hundredth. Only a readable message is shortened for that second limit, because no alert is lost beyond it.
  */
 const maxHiddenBytes = 9000
 const maxEntities = 100
@@ -51,7 +51,10 @@ export function messageText(input: RequestInput<TelegramConfig>): MessageText {
   const hasRoom = (text: string): boolean =>
     text.length <= maxVisibleLength ||
     (Buffer.byteLength(text) <= maxBytes && [...visible(text)].length <= maxVisibleLength)
-  const fits = (text: string): boolean => hasRoom(text) && (!payload.isReadable || hasFewEntities(text))
+  const fits = (text: string): boolean =>
+    hasRoom(text) &&
+    hiddenBytes(text, parseMode) <= maxHiddenBytes &&
+    (!payload.isReadable || countEntities(text) <= maxEntities)
   const data = { ...payload, markup: byParseMode[parseMode] ?? markups.inert }
   const render = listRenderer(source, payload, { option: 'message', template: message })
   const limit = codePoints(maxVisibleLength)
@@ -80,10 +83,18 @@ function isBalanced(text: string, parseMode: string): boolean {
   return [/\*/g, /__/g, /_/g, /~/g, /`/g, /\|\|/g, /[[\]]/g].every((sign) => (signs.match(sign)?.length ?? 0) % 2 === 0)
 }
 
-/** Counts links, also bare ones, and the signs around formats. Each takes about 20 bytes besides its address. */
-function hasFewEntities(text: string): boolean {
-  const entities = text.match(/<a href="[^"]*|\]\([^)\s]*|<[bc]|(?<!\\)(?:\*[^*\n]*\*|`[^`]*`)|:\/\//g) ?? []
-  return entities.length <= maxEntities && Buffer.byteLength(entities.join('')) + 20 * entities.length <= maxHiddenBytes
+/** Counts links, also bare ones, and formats. */
+function countEntities(text: string): number {
+  return text.match(/<a href="[^"]*|\]\([^)\s]*|<[bc]|(?<!\\)(?:\*[^*\n]*\*|`[^`]*`)|:\/\//g)?.length ?? 0
+}
+
+/** Estimates the bytes that Telegram stores beside the text: the addresses of links, and about 20 for each entity. */
+function hiddenBytes(text: string, parseMode: string): number {
+  if (parseMode === '') return 0
+  // In HTML, each `+` of a query takes five characters, but Telegram stores one.
+  const links = parseMode === 'HTML' ? text.match(/<a\s[^<>]*/gi)?.map(visibleText) : text.match(/\]\([^)\s]*/g)
+  const entities = Math.max(links?.length ?? 0, Math.min(countEntities(text), maxEntities))
+  return Buffer.byteLength(links?.join('') ?? '') + 20 * entities
 }
 
 const namedEntities: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"' }

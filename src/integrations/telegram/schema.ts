@@ -27,7 +27,7 @@ const members = {
   message_thread_id: member(integer(), 'The ID of a topic in the chat.'),
   message: member(
     templateText,
-    'The message. Above 4096 visible characters, it leaves out whole alerts, and says how many.',
+    'The message. Above 4096 visible characters, it leaves out whole alerts, and states the totals.',
     { initial: defaultMessage },
   ),
   disable_notifications: member(boolean, 'Whether to send the message silently.'),

@@ -75,7 +75,7 @@ test.each([
   await telegram.send(deliveryOf([...'abcdefghij'].map(alert)))
   expect(JSON.parse(String(telegram.requests[0]?.body))).toMatchObject({
     parse_mode: mode,
-    text: `${[...'cdefghij'].map((pod) => `${open}${pod} ${text}${close}`).join('')}\n… and 2 more alerts`,
+    text: `${[...'cdefghij'].map((pod) => `${open}${pod} ${text}${close}`).join('')}\n… shortened: 8 firing and 2 resolved in total`,
   })
 })
 

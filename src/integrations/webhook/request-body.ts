@@ -5,6 +5,7 @@ import { type Markup, markups } from '../../model/message/markup.ts'
 import { reportIfBug } from '../../platform/bug-reports.ts'
 import { IntegrationError, type RequestInput } from '../contract.ts'
 import { encodeQuery } from '../http/request-url.ts'
+import { changesFirst, forPeople } from '../rendering/alert-priority.ts'
 import { fitAlertsAndTexts } from '../rendering/fit-alerts.ts'
 import { type Fitting, fitOutline } from '../rendering/fit-outline.ts'
 import { isJson } from '../rendering/is-json.ts'
@@ -23,6 +24,7 @@ export function requestBody(input: RequestInput<WebhookConfig>, payload: Payload
   const data = { ...payload, markup: markupFor(input.config), ...(isStandard && { room: max / 8 }) }
   const fitting: Fitting = {
     max,
+    order: isStandard ? changesFirst : forPeople,
     render: (part) => renderBody(input, part),
     fits: (text) => Buffer.byteLength(text) <= max,
   }

@@ -70,8 +70,9 @@ for (const count of [2, 3, 6, 20, 60, 300])
           expect(leftOut).not.toContain(wanted)
           if (isReadable) continue
           expect([...podsIn(body), ...leftOut].sort()).toEqual(Array.from({ length: count }, (_, n) => podName(n)))
-          const stated = Number(/and[ +](\d+)[ +]more/.exec(body)?.[1] ?? 0)
-          expect(stated).toBe(/webhook|incidentio/.test(name) ? 0 : leftOut.length)
+          const stated = /shortened: (.*?) in total/.exec(body.replaceAll('+', ' ').replaceAll('%3A', ':'))?.[1]
+          const totals = change === 'added' ? `${count} firing` : `${count - 1} firing and 1 resolved`
+          expect(stated).toBe(leftOut.length === 0 || /webhook|incidentio/.test(name) ? undefined : totals)
         }
       })
     })

@@ -103,7 +103,7 @@ test('JSON stays valid', async () => {
 
 test('an SMS gets no character that needs a wider encoding', async () => {
   const { form } = await sendWithExample('sns', tenAlerts, { topic_arn: '', phone_number: '+15005550009' })
-  expect(form.Message).toMatch(/^\p{ASCII}*\.\.\. and \d more alerts$/u)
+  expect(form.Message).toMatch(/^\p{ASCII}*\.\.\. shortened: 10 firing in total$/u)
 })
 
 test('the title counts all alerts, and a short second text does not hide that some are missing', async () => {
@@ -116,8 +116,8 @@ test('the first alert keeps its URL if there is room for one', async () => {
   expect(form.message?.match(/Alert\d|https|end\d/g)).toEqual(['Alert0', 'https', 'end0', 'Alert1'])
 })
 
-test('a message with resolutions says how many of the missing alerts fire', async () => {
+test('a message with resolutions ends with the totals of the group', async () => {
   const alerts = tenAlerts.alerts.map((alert, index) => (index < 4 ? alert : { ...alert, endsAt: resolvedAt }))
   const { json } = await sendWithExample('telegram', { ...deliveryOf(alerts), reason: 'some alerts resolved' })
-  expect(json.text).toMatch(/\n… and 7 more alerts, 3 firing$/)
+  expect(json.text).toMatch(/\n… shortened: 4 firing and 6 resolved in total$/)
 })

@@ -6,9 +6,10 @@ import {
   type IntegrationConfig,
   type IntegrationContext,
 } from '../../integrations/integration.ts'
+import { isEmpty } from '../../integrations/rendering/field-renderer.ts'
 import type { SnsConfig } from '../../integrations/sns/schema.ts'
 import type { WebhookConfig } from '../../integrations/webhook/schema.ts'
-import { isResolvedAt } from '../../model/alert.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Delivery } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { HttpResponse } from '../../platform/network/network.ts'
@@ -111,18 +112,29 @@ export function simulatedIntegration(
         },
       }).send(withReportedEnds(delivery), signal)
       const error = result.sent ? undefined : result.error
+      const mistakes = result.mistakes?.filter((mistake) => !isCausedByBareAlerts(mistake, delivery)) ?? []
       onAttempt({
         ...attempt,
         delivery,
         bodies,
         secrets,
         error,
-        configError: (isRefused ? undefined : error) ?? result.mistakes?.join('; '),
+        configError: (isRefused ? undefined : error) ?? (mistakes.join('; ') || undefined),
       })
       return result
     },
     close: async () => {},
   }
+}
+
+/**
+ * Many tests check only the routing, so their alerts have no annotations or no severity. A pager's title or severity is
+ * then empty although its template may be right.
+ */
+function isCausedByBareAlerts(mistake: string, { alerts }: Delivery): boolean {
+  if (mistake === `severity${isEmpty}`) return !alerts.some(({ labels }) => labels.has('severity'))
+  const isBare = ({ annotations }: Alert): boolean => annotations.names.every((name) => name.startsWith('tocsin_'))
+  return mistake.endsWith(isEmpty) && alerts.some(isBare)
 }
 
 /**

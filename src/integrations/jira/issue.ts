@@ -10,14 +10,13 @@ import { minute } from '../../model/time/instant.ts'
 import { IntegrationError, type RequestInput } from '../contract.ts'
 import { joinUrl } from '../http/request-url.ts'
 import { builtInList } from '../rendering/built-in-text.ts'
-import { type FieldRenderer, fieldRenderer, repairing } from '../rendering/field-renderer.ts'
+import { type FieldRenderer, repairing } from '../rendering/field-renderer.ts'
 import { groupHash } from '../rendering/group-hash.ts'
 import type { Payload } from '../rendering/payload.ts'
 import { renderTree } from '../rendering/render-tree.ts'
-import { fitList, renderWithin } from '../rendering/render-within.ts'
+import { fitList } from '../rendering/render-within.ts'
 import { codePoints, codeUnits, truncateRunes } from '../rendering/truncate.ts'
 import { atlassianDocument } from './atlassian-document.ts'
-import type { IssueText } from './issue-text.ts'
 import type { JiraConfig } from './schema.ts'
 
 /** Jira's limits, in characters. */
@@ -73,23 +72,26 @@ export interface IssueFields {
 export function issueFields(source: IssueSource): IssueFields {
   const { config, payload, render } = source
   const priority = render.optional('priority', config.priority)
-  const labels = config.labels.flatMap((label) => repairing(payload, () => render.strict('labels', label)) ?? [])
-  const summary = renderIssueText(source, config.summary, issueSummary)
-  const description = renderIssueText(source, config.description, issueDescription)
+  const labels = config.labels.map((label) => repairing(payload, () => render.strict('labels', label)))
+  const allLabels = [...labels.filter((label) => label !== undefined), groupLabel(payload)].sort(compareUtf8)
+  // `fields` may have the real summary.
+  const renderSummary = Object.hasOwn(config.fields.json as Fields, 'summary') ? render.text : render.required
+  const summary = truncateRunes(renderSummary('summary', config.summary.template), maxSummaryLength)
+  const rendered = repairing(payload, () => ({ description: issueDescription(source) }))
+  const { description } = rendered ?? { description: builtInDescription(source) }
   const fields = {
     project: { key: render.strict('project', config.project) },
     issuetype: byName(render.strict('issue_type', config.issueType)),
-    labels: [...labels, groupLabel(payload)].sort(compareUtf8),
     ...(priority !== '' && { priority: byName(priority) }),
   }
+  // A template that fails only for the resolution must not cost the issue its labels, or the text about the outage.
+  const keepsDescription = config.description.enableUpdate === false || (!rendered && payload.status === 'resolved')
   const ofUpdate = {
-    ...(summary.isUpdated && { summary: summary.value }),
-    ...(description.value !== undefined && description.isUpdated && { description: description.value }),
+    ...(!labels.includes(undefined) && { labels: allLabels }),
+    ...(config.summary.enableUpdate !== false && { summary }),
+    ...(description !== undefined && !keepsDescription && { description }),
   }
-  const ofNewIssue = {
-    summary: summary.value,
-    ...(description.value !== undefined && { description: description.value }),
-  }
+  const ofNewIssue = { labels: allLabels, summary, ...(description !== undefined && { description }) }
   // This object has no prototype, because a field may be named __proto__.
   const configured: Record<string, JsonValue> = Object.create(null)
   // The cast is safe, because the schema's anyMap accepts only maps with text keys.
@@ -103,62 +105,28 @@ export function issueFields(source: IssueSource): IssueFields {
   }
 }
 
-/**
- * Renders the summary or the description, and says whether an update sends it. If only the resolution has to be
- * repaired, the issue keeps the text that explains the outage.
- */
-function renderIssueText<T>(
-  source: IssueSource,
-  { enableUpdate }: IssueText,
-  render: (source: IssueSource) => T,
-): { readonly value: T; readonly isUpdated: boolean } {
-  let isRepaired = false
-  const reportMistake = (error: string): void => {
-    isRepaired = true
-    source.payload.reportMistake?.(error)
-  }
-  const value = render({ ...source, payload: { ...source.payload, reportMistake } })
-  return { value, isUpdated: enableUpdate !== false && !(isRepaired && source.payload.status === 'resolved') }
-}
-
-function issueSummary({ input, config, payload }: IssueSource): string {
-  const render = fieldRenderer(input, payload)
-  // `fields` may have the real summary.
-  const renderSummary = Object.hasOwn(config.fields.json as Fields, 'summary') ? render.text : render.required
-  return truncateRunes(renderSummary('summary', config.summary.template), maxSummaryLength)
-}
-
 /** Returns the description, or undefined if it is empty. API v2 expects a text, and API v3 a JSON document. */
 function issueDescription({ input, config, payload }: IssueSource): JsonValue | undefined {
-  const field = {
+  const text = fitList(input, isV3(config) ? payload : { ...payload, markup: markups.jiraWiki }, {
     option: 'description',
     template: config.description.template,
     limit: codePoints(maxDescriptionLength),
-  }
-  if (!isV3(config))
-    return (
-      renderWithin(
-        input,
-        { ...payload, markup: markups.jiraWiki },
-        { ...field, outlineLimit: codeUnits(maxDescriptionLength) },
-      ) || undefined
-    )
-  // In API v3, the limit also counts the JSON around each line of a document.
-  const outlineLimit = codeUnits(maxDescriptionLength / 4)
-  const document = repairing(payload, () => ({
-    value: documentOf(fitList(input, payload, { ...field, outlineLimit }).trim(), payload),
-  }))
-  return document ? document.value : atlassianDocument(builtInList(payload, outlineLimit))
-}
-
-function documentOf(text: string, { isReadable }: Payload): JsonValue | undefined {
-  if (text === '') return undefined
+    // In API v3, the limit also counts the JSON around each line of a document.
+    outlineLimit: codeUnits(isV3(config) ? maxDescriptionLength / 4 : maxDescriptionLength),
+  })
+  if (!isV3(config)) return text === '' ? undefined : text
+  const trimmed = text.trim()
+  if (trimmed === '') return undefined
   try {
-    return JSON.parse(text)
+    return JSON.parse(trimmed)
   } catch {
-    if (isReadable && !/^\{\s*"/.test(text)) return atlassianDocument(text)
+    if (payload.isReadable && !/^\{\s*"/.test(trimmed)) return atlassianDocument(trimmed)
     throw new IntegrationError('the description is not JSON, which API v3 requires')
   }
+}
+
+function builtInDescription({ config, payload }: IssueSource): JsonValue {
+  return isV3(config) ? atlassianDocument(builtInList(payload)) : builtInList({ ...payload, markup: markups.jiraWiki })
 }
 
 /** The label that identifies the group's issue. */

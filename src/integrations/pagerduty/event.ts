@@ -9,7 +9,7 @@ import { builtInLine } from '../rendering/built-in-text.ts'
 import { type FieldRenderer, fieldRenderer, repairing } from '../rendering/field-renderer.ts'
 import { groupHash } from '../rendering/group-hash.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
-import { emptyOptionMessage } from '../rendering/option-renderer.ts'
+import { emptyOptionMessage, type RenderOption } from '../rendering/option-renderer.ts'
 import { type Payload, payloadOf } from '../rendering/payload.ts'
 import { type PriorityScale, renderPriority } from '../rendering/render-priority.ts'
 import { renderTree } from '../rendering/render-tree.ts'
@@ -112,9 +112,15 @@ function v2Event({ config, payload, render, key }: Event): AddDetails {
     images: images.filter(({ src }) => src !== ''),
     links: [...ownLinks(payload), ...links.filter(({ href }) => href !== '')],
   }
+  // PagerDuty does not show the texts of a resolution, so `range .Alerts.Firing` is no mistake to report there.
+  const renderRequired: RenderOption = (option, template) => {
+    if (payload.status === 'firing') return render.required(option, template)
+    const text = render.text(option, template)
+    return text.trim() === '' ? builtInLine(payload) : text
+  }
   const about = {
-    summary: truncateRunes(render.required('description', config.description), maxDescriptionLength),
-    source: render.required('source', config.source),
+    summary: truncateRunes(renderRequired('description', config.description), maxDescriptionLength),
+    source: renderRequired('source', config.source),
     severity: renderPriority(render, payload, {
       option: 'severity',
       template: config.severity || 'error',

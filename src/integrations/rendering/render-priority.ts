@@ -4,7 +4,7 @@
 import { fires } from '../../model/message/outline.ts'
 import { oneLine } from '../../model/message/shorten.ts'
 import { type Severity, severityRank } from '../../model/severity.ts'
-import { type FieldRenderer, mayRepair, repairing } from './field-renderer.ts'
+import { type FieldRenderer, isEmpty, mayRepair, repairing } from './field-renderer.ts'
 import type { Payload } from './payload.ts'
 
 /** The values of a service's severity or priority. */
@@ -26,7 +26,9 @@ export function renderPriority(
   const meant = spelledFor(scale, text)
   if (meant !== undefined) return meant
   const expected = scale.valid.filter(Boolean).join(', ')
-  payload.reportMistake?.(`${option} is ${JSON.stringify(oneLine(text, 40))} after templating, not one of ${expected}`)
+  const mistake = text.trim() === '' ? isEmpty : ` is ${JSON.stringify(oneLine(text, 40))}, not one of ${expected}`
+  // A template that reads the firing alerts has no value for a resolution, and needs none.
+  if (payload.status === 'firing') payload.reportMistake?.(option + mistake)
   return priorityOfWorst(payload, scale)
 }
 

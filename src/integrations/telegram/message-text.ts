@@ -66,8 +66,10 @@ export function messageText(input: RequestInput<TelegramConfig>): MessageText {
   // The readable style has a short version of its own, which shows no markup.
   const hasShortVersion = payload.isReadable && message === defaultMessage
   if (parseMode === '' || hasShortVersion || !mayRepair(payload)) return { text, parseMode }
+  // A plain text would show `&amp;`, also inside its URLs.
+  const plain = isHtml ? decodeEntities(text) : text
   // Tags count towards the limit of a plain text. Dropping them keeps all alerts, which a cut would not.
-  return { text, parseMode, plain: limit.sizeOf(text) <= limit.max ? text : visible(text) }
+  return { text, parseMode, plain: limit.sizeOf(plain) <= limit.max ? plain : visible(text) }
 }
 
 /**
@@ -92,20 +94,20 @@ function countEntities(text: string): number {
 function hiddenBytes(text: string, parseMode: string): number {
   if (parseMode === '') return 0
   // In HTML, each `+` of a query takes five characters, but Telegram stores one.
-  const links = parseMode === 'HTML' ? text.match(/<a\s[^<>]*/gi)?.map(visibleText) : text.match(/\]\([^)\s]*/g)
+  const links = parseMode === 'HTML' ? text.match(/<a\s[^<>]*/gi)?.map(decodeEntities) : text.match(/\]\([^)\s]*/g)
   const entities = Math.max(links?.length ?? 0, Math.min(countEntities(text), maxEntities))
   return Buffer.byteLength(links?.join('') ?? '') + 20 * entities
 }
 
 const namedEntities: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"' }
 
-/** Removes the tags, and decodes the entities that Telegram knows (tdlib, decode_html_entity). */
 function visibleText(html: string): string {
-  return html.replace(
-    /<[^<>]*>|&(?:(lt|gt|amp|quot)|#(\d{1,6}|x[0-9a-fA-F]{1,5}));/g,
-    (_, name?: string, code?: string) => {
-      if (name !== undefined) return namedEntities[name] as string
-      return code === undefined ? '' : String.fromCodePoint(Number(`0${code}`))
-    },
+  return decodeEntities(html.replace(/<[^<>]*>/g, ''))
+}
+
+/** Decodes the entities that Telegram knows (tdlib, decode_html_entity). */
+function decodeEntities(html: string): string {
+  return html.replace(/&(?:(lt|gt|amp|quot)|#(\d{1,6}|x[0-9a-fA-F]{1,5}));/g, (_, name?: string, code?: string) =>
+    name === undefined ? String.fromCodePoint(Number(`0${code}`)) : (namedEntities[name] as string),
   )
 }

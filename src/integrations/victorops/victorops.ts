@@ -62,12 +62,13 @@ export async function victoropsRequest(input: RequestInput<VictoropsConfig>): Pr
 
 function victoropsEvent(input: RequestInput<VictoropsConfig>, payload: Payload, render: FieldRenderer): JsonValue {
   const { config } = input
+  // Without a name, a new incident shows only the hash in `entity_id`.
+  const renderName = payload.status === 'firing' && config.entityDisplayName !== '' ? render.required : render.text
   // This object has no prototype, because a custom field may be named __proto__.
   const fields: Record<string, JsonValue> = Object.assign(Object.create(null), {
     message_type: payload.status === 'resolved' ? 'RECOVERY' : messageType(config.messageType, payload, render),
     entity_id: groupHash(payload.groupKey),
-    // Without a name, the incident shows only the hash in `entity_id`.
-    entity_display_name: config.entityDisplayName && render.required('entity_display_name', config.entityDisplayName),
+    entity_display_name: renderName('entity_display_name', config.entityDisplayName),
     state_message: renderWithin(input, payload, {
       option: 'state_message',
       template: config.stateMessage,

@@ -21,7 +21,8 @@ const configWith = (options: object) => ({
 const mistakes = [
   [{ description: '{{ .Nothing }}' }, 'the template of description failed: template: :1:3: executing'],
   [{ description: '{{ .CommonAnnotations.none }}' }, 'description is empty after templating'],
-  [{ severity: '{{ .CommonLabels.none }}' }, 'after templating, not one of critical, error, warning, info'],
+  [{ severity: '{{ .CommonLabels.none }}' }, 'severity is empty after templating'],
+  [{ severity: '{{ .Status }}' }, 'not one of critical, error, warning, info'],
 ] as const
 
 test.each(mistakes)('%j is sent once, without a fallback or a dead letter, and is reported', async (options, error) => {
@@ -38,15 +39,24 @@ test.each(mistakes)('%j is sent once, without a fallback or a dead letter, and i
   )
 })
 
-test.each(mistakes)('%j fails `tocsin test`, also while the service is down', async (options, error) => {
+async function runTest(options: object, test: object) {
   await using scratch = await scratchDirectory()
   await scratch.write('alertmanager.yml', JSON.stringify(configWith(options)))
-  for (const outages of [[], [{ receiver: 'pager' }]]) {
-    const tests = [{ name: 'pages', alerts: [{ labels: { alertname: 'A' } }], outages, expect: [{ status: 'firing' }] }]
-    const file = await scratch.write('test.yml', JSON.stringify({ config_file: 'alertmanager.yml', tests }))
-    const { output, code } = await runInFolder(scratch.path, ['test', file])
-    expect(output).toContain('cannot be composed')
-    if (outages.length === 0) expect(output).toContain(error)
-    expect(code).toBe(1)
-  }
+  const tests = [{ name: 'pages', expect: [{ status: 'firing' }], ...test }]
+  const file = await scratch.write('test.yml', JSON.stringify({ config_file: 'alertmanager.yml', tests }))
+  return await runInFolder(scratch.path, ['test', file])
+}
+
+test.each(mistakes)('%j fails `tocsin test`, also while the service is down', async (options, error) => {
+  const alerts = [{ labels: { alertname: 'A', severity: 'critical' }, annotations: { summary: 'Down' } }]
+  const { output, code } = await runTest(options, { alerts })
+  expect(output).toContain('is sent only after a repair')
+  expect(output).toContain(error)
+  expect(code).toBe(1)
+  expect((await runTest(options, { alerts, outages: [{ receiver: 'pager' }] })).output).toContain('cannot be composed')
+})
+
+test('a test of the routing needs no annotations and no severity', async () => {
+  const options = { description: '{{ .CommonAnnotations.summary }}', severity: '{{ .CommonLabels.severity }}' }
+  expect((await runTest(options, { alerts: [{ labels: { alertname: 'A' } }] })).code).toBe(0)
 })

@@ -135,7 +135,7 @@ describe.each(forPeople.map((definition) => [definition.name, definition] as con
 
   test.each(paths)('with a failing %s, the resolution closes the same incident', async (path) => {
     const { result, sent } = await send(definition, optionsWith(path, failing), [ended(alert())])
-    const isKeptInJira = name === 'jira' && texts.test(path)
+    const isKeptInJira = name === 'jira' && path === 'description'
     const kept = isKeptInJira ? { [path]: { template: builtIn, enable_update: false } } : {}
     const reference = await send(definition, { ...optionsWith(path, repairOf(path)), ...kept }, [ended(alert())])
     expect(result.sent).toBe(true)
@@ -219,9 +219,12 @@ describe('an empty title', () => {
     expect(result).toMatchObject({ problems: [{ error: `${Object.keys(options)[0]} is empty after templating` }] })
   })
 
-  test('of a resolution for PagerDuty gets it too', async () => {
-    const { json } = await sendWithExample('pagerduty', deliveryOf(twoHosts.map(ended)), { description: summary })
-    expect(json).toMatchObject({ event_action: 'resolve', payload: { summary: expect.stringMatching(/^RESOLVED: /) } })
+  test('of a resolution for PagerDuty gets it too, but is no mistake', async () => {
+    const options = { description: summary, severity: '{{ if .Alerts.Firing }}critical{{ end }}' }
+    const { json, result } = await sendWithExample('pagerduty', deliveryOf(twoHosts.map(ended)), options)
+    expect(json.event_action).toBe('resolve')
+    expect(json.payload).toMatchObject({ summary: expect.stringMatching(/^RESOLVED: /), severity: 'error' })
+    expect(result).not.toHaveProperty('problems')
   })
 
   test.each([
@@ -373,6 +376,17 @@ test.each([
   expect(sent).toEqual((await send(definitionOf(name), repaired, [alert()])).sent)
 })
 
+test('a label that fails for the resolution leaves the labels of a Jira issue alone', async () => {
+  const options = { labels: ['{{ (index .Alerts.Firing 0).Labels.instance }}'] }
+  const { sent } = await send(definitionOf('jira'), options, [ended(alert())])
+  expect(sent).toMatchObject([
+    {},
+    { method: 'PUT', body: expect.not.stringContaining('"labels"') },
+    {},
+    { method: 'POST' },
+  ])
+})
+
 describe('if Telegram cannot parse a message', () => {
   const rejection = (description: string) => ({
     status: 400,
@@ -396,6 +410,12 @@ describe('if Telegram cannot parse a message', () => {
     })
     const error = expect.stringMatching(/^message is not valid in parse_mode Markdown: .*byte offset 13/)
     expect(result).toMatchObject({ sent: true, problems: [{ reason: 'templateError', error }] })
+  })
+
+  test('HTML keeps its tags, but not its escapes', async () => {
+    const message = '<br>{{ "a < b" }} <a href="{{ "http://p.example/?a=1&b=2" }}">graph</a>'
+    const { json } = await sendWithExample('telegram', exporter(), { message }, [unparsable])
+    expect(json.text).toBe('<br>a < b <a href="http://p.example/?a=1&b=2">graph</a>')
   })
 
   test('a text that is too long with its tags loses the tags, and no alert', async () => {

@@ -23,7 +23,7 @@ export interface Comparison {
   readonly met: ReadonlyMap<TestNotification, Expectation>
 }
 
-/** Finds all differences. A message that cannot be composed is one, too, whatever the test expects. */
+/** Finds all differences. A mistake in a template is one, too, whatever the test expects. */
 export async function compareNotifications(
   test: ConfigTest,
   notifications: readonly TestNotification[],
@@ -35,7 +35,10 @@ export async function compareNotifications(
   const remaining = sent.filter((notification) => !met.has(notification))
   const differences: Difference[] = notifications
     .filter(({ attempt }) => attempt.configError !== undefined)
-    .map((notification) => ({ message: `cannot be composed: ${notification}` }))
+    .map((notification) => {
+      const outcome = notification.attempt.error === undefined ? 'is sent only after a repair' : 'cannot be composed'
+      return { message: `${outcome}: ${notification}` }
+    })
   for (const expectation of new Set(test.expect).difference(new Set(met.values())))
     differences.push(await describeMissing(expectation, remaining, test))
   for (const expectation of test.expectNone) {

@@ -22,10 +22,15 @@ export const changesFirst: AlertOrder = (alerts, hasSummary) => {
  * Like `changesFirst`, but if more alerts have resolved than still fire, only one of them comes before the rest. Many
  * templates print no status for each alert. After 25 of 30 hosts have recovered, they would otherwise list healthy
  * hosts below "FIRING", and leave out the broken ones.
+ * @param maxEarly how many resolved alerts come before the rest at most
  */
-export const forPeople: AlertOrder = (alerts, hasSummary) => {
+export function forPeople(
+  alerts: readonly MessageAlert[],
+  hasSummary: boolean,
+  maxEarly = alerts.length,
+): readonly MessageAlert[] {
   const { first, resolved, rest, stillFiring } = partition(alerts, hasSummary)
-  const early = resolved.length > stillFiring ? 1 : resolved.length
+  const early = resolved.length > stillFiring ? 1 : maxEarly
   return [...first, ...resolved.slice(0, early), ...rest, ...resolved.slice(early)]
 }
 

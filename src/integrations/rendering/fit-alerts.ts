@@ -49,8 +49,11 @@ export function fitAlerts(all: Payload, fitting: Fitting, forOutline: Fitting = 
   const { render, fits, visibleBytes } = fitting
   try {
     if (!fits(message)) return fitFirstAlerts(sorted(payload, fitting), fitting) ?? whole
-    if (visibleBytes === undefined || Buffer.byteLength(message) <= visibleBytes) return whole
-    const reordered = render(sorted(payload, fitting))
+    const visibleShare = visibleBytes === undefined ? 1 : visibleBytes / Buffer.byteLength(message)
+    if (visibleShare >= 1) return whole
+    // After 25 of 60 hosts have recovered, they must not fill all of the visible part.
+    const maxEarly = Math.ceil((payload.alerts.length * visibleShare) / 2)
+    const reordered = render({ ...payload, alerts: forPeople(payload.alerts, payload.hasSummary, maxEarly) })
     return fits(reordered) ? { message: reordered, isShortened: false } : whole
   } catch (error) {
     // A template with `index .Alerts 2` fails with fewer alerts. A truncated message is better than none.

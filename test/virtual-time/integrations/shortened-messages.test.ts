@@ -69,6 +69,11 @@ describe('an attachment of Slack', () => {
     expect(await inSlack(3, 24)).toBe(`${times(24, 'well')} ${times(3, 'down')}`)
   })
 
+  test('has a few resolved alerts at its beginning, but gives them only half of the visible part', async () => {
+    expect(await inSlack(40, 3)).toBe(`down well well well ${times(39, 'down')}`)
+    expect(await inSlack(35, 25)).toBe(`down ${times(14, 'well')} ${times(34, 'down')} ${times(11, 'well')}`)
+  })
+
   test('has the firing alerts first above 8,000 bytes, and loses none', async () => {
     expect(await inSlack(3, 100)).toBe(`down well down down ${times(99, 'well')}`)
   })

@@ -239,3 +239,23 @@ test.each([
   await there.table.merge((here.table.find(fingerprint) as SharedRow).bytes)
   expect(there.alerts.get(fingerprint) !== undefined).toBe(isAccepted)
 })
+
+test.each([
+  ['started after the known end is accepted', 2 * minute, 2 * minute, true],
+  ['started before the known end is refused', 0, 2 * minute, false],
+  ['has the future start of a post without startsAt is refused', 5 * minute, minute + 20, false],
+])('an unconfirmed alert that %s', async (_, startsAfter, postedAfter, isAccepted) => {
+  const { clock, here, there, post, unsubscribe } = setUp()
+  for (const stop of unsubscribe) stop()
+  const start = clock.now()
+  await clock.advanceTo(start + minute)
+  post([there], { endsIn: 0 })
+  await clock.advanceTo(start + postedAfter)
+  post([here], { startsAt: start + startsAfter })
+  here.alerts.replace([withEnd(here.alerts.get(fingerprint) as Alert, start + 20 * minute)])
+  await clock.advanceTo(start + 10 * minute)
+  const { version, bytes } = here.table.find(fingerprint) as SharedRow
+  expect(there.table.needs(fingerprint, version)).toBe(startsAfter > 0)
+  await there.table.merge(bytes)
+  expect(there.alerts.get(fingerprint)?.endsAt.at).toBe(start + (isAccepted ? 20 * minute : minute))
+})

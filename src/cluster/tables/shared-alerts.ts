@@ -85,9 +85,9 @@ export class SharedAlerts implements SharedTable {
    * fires on this instance is needed if it has resolved on the other, or if its annotations differ. It is also needed
    * if this instance would let it expire earlier than the other: it has then missed a request of the client. And it is
    * needed if it started earlier on the other instance, because an alert that a client posts without a start begins
-   * when an instance receives it. One that started after this instance has last received it is a new episode, and the
-   * end of the previous one may be on its way. An unknown alert is also needed if it has ended recently or is
-   * unconfirmed, because its incident may still be open.
+   * when an instance receives it. One that started after this instance has last received it is a new episode, even
+   * if it is unconfirmed, and the end of the previous one may be on its way. An unknown alert is also needed if it has
+   * ended recently or is unconfirmed, because its incident may still be open.
    */
   needs(key: string, version: string, known?: string): boolean {
     const { alerts, clock } = this.#options
@@ -97,7 +97,7 @@ export class SharedAlerts implements SharedTable {
       return { remaining: Number(endsAt) - clock.now(), annotations, startsAt: Number(startsAt) }
     }) as [AlertVersion, AlertVersion]
     if ((known ?? alert) === undefined) return version.startsWith(unconfirmed) || offered.remaining > -endRetention
-    if (version.startsWith(unconfirmed)) return alert === undefined && own.remaining <= 0
+    if (version.startsWith(unconfirmed)) return alert ? offered.startsAt > alert.updatedAt.at : own.remaining <= 0
     if (known?.startsWith(unconfirmed)) return true
     if (alert ? isResolvedAt(alert, clock.now()) : own.remaining <= 0) return offered.remaining > 0
     if (alert !== undefined && offered.startsAt > alert.updatedAt.at && offered.remaining > 0) return true
@@ -118,7 +118,7 @@ export class SharedAlerts implements SharedTable {
       // The other instance may have been down, or Redis may have had no update. `AlertEnds` shares real timeouts.
       if (isTimedOutAt(offered, clock.now())) return []
       const known = alerts.find(offered.labels.fingerprint)
-      if (offered.extension && (known || this.#hasForgotten(offered))) return []
+      if (offered.extension && (known ? !isLaterOutage(offered, known) : this.#hasForgotten(offered))) return []
       return newerAlert(ends?.apply(offered) ?? offered, known) ?? []
     })
     this.#isMerging = true
@@ -223,6 +223,11 @@ function newerAlert(received: Alert, known: Alert | undefined): Alert | undefine
   return isSameFiring && received.startsAt.at < known.startsAt.at
     ? { ...known, startsAt: received.startsAt }
     : undefined
+}
+
+/** A post without `startsAt` starts after its arrival too, so the update must also come from a later request. */
+function isLaterOutage({ startsAt, updatedAt }: Alert, known: Alert): boolean {
+  return startsAt.at > known.updatedAt.at && updatedAt.at > known.updatedAt.at + maxDeliveryGap
 }
 
 function versionOf({ startsAt, endsAt, annotations, extension }: Alert): string {

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { play } from './play.ts'
 import type { Receiver, Setup, Step } from './scenario.ts'
 import { isAccepted, type Trace } from './trace.ts'
+import { virtualWorld } from './world.ts'
 
 const fire = (at: number, alert = 'DiskFull'): Step => ({ at, do: 'fire', alert })
 const resolve = (at: number, alert = 'DiskFull'): Step => ({ at, do: 'resolve', alert })
@@ -100,3 +101,29 @@ test('without send_resolved, an alert of a failing digest is no dead letter if t
   expect(times(trace, 'sms', 'firing')).toHaveLength(1)
   expect(trace.deadLetters).toEqual([])
 })
+
+test.each([0, 1])(
+  'an acknowledgement that runs out pages once, although timer %i of two members is late',
+  async (late) => {
+    // The late member must not have the other's record yet.
+    const world = virtualWorld(2, { streamLatency: 300 })
+    const { clock } = world
+    const at = clock.at.bind(clock)
+    const endsAt = clock.now() + 400_125
+    let timers = 0
+    // Each member has one timer at this odd time.
+    clock.at = (when, task) => at(when, () => (when === endsAt && timers++ === late ? at(when + 250, task) : task()))
+    const receivers = ['chat', 'second'].map((name) => ({ name, integrations: [webhook] }))
+    const timings = { groupWait: 5, groupInterval: 600, repeatInterval: 14_400 }
+    const setup: Setup = { groupBy: 'team', ...timings, receivers, escalate: [{ after: 200, receiver: 'second' }] }
+    const steps: Step[] = [
+      fire(10),
+      { at: 100, do: 'acknowledge', alert: 'DiskFull', for: 300.125 },
+      { at: 2000, do: 'look' },
+    ]
+    const trace = await play({ members: 2, lifetime: 86_400, setup, steps }, { world })
+    expect(timers).toBe(2)
+    expect(times(trace, 'chat', 'firing').map(Math.floor)).toEqual([15, 400])
+    expect(times(trace, 'second', 'firing').map(Math.floor)).toEqual([600])
+  },
+)

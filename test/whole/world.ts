@@ -24,9 +24,9 @@ export interface World extends AsyncDisposable {
 const connectTime = 200
 
 /** Peers in virtual time, or an instance without a cluster. */
-export function virtualWorld(members: number): World {
+export function virtualWorld(members: number, { streamLatency = 0 } = {}): World {
   const clock = new ManualClock(undefined, settle)
-  const network = new VirtualNetwork(clock)
+  const network = new VirtualNetwork(clock, streamLatency)
   const ips = Array.from({ length: members }, (_, member) => `10.0.0.${member + 1}`)
   return {
     clock,

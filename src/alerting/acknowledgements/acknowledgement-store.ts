@@ -114,6 +114,11 @@ export class AcknowledgementStore {
     return endsAt !== undefined && endsAt > at ? endsAt : undefined
   }
 
+  /** Returns when the acknowledgement of an alert has run out, if that was recently. */
+  expiredAt(fingerprint: Fingerprint): Instant | undefined {
+    return this.#records.expiredAt(fingerprint)
+  }
+
   /** Yields the acknowledgements that apply now, with their alerts. */
   *list(): Generator<{ readonly alert: Alert; readonly acknowledgement: Acknowledgement }> {
     const { alerts, clock } = this.#options

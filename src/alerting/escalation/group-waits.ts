@@ -281,6 +281,7 @@ export class GroupWaits {
         isInhibited: () => inhibitor.findInhibition(alert.labels, now) !== undefined,
         answer: answerOf(acknowledgements.find(fingerprint), silenced.has(fingerprint)),
         wasPassedOn: known?.answer !== undefined && acknowledgements.wasPassedOn(fingerprint),
+        expiredAt: known?.answer === 'acknowledgement' ? acknowledgements.expiredAt(fingerprint) : undefined,
         flushedAt: isFlushed ? flushed.now : undefined,
       }
     })

@@ -31,6 +31,13 @@ const observed = (known: Progress | undefined, more: Partial<ObservedAlert> = {}
 })
 const acknowledged = { answer: 'acknowledgement' } as const
 
+test('an acknowledgement that ran out earlier dates the notification to its end, but the wait begins now', () => {
+  const late = observed({ ...progressOf(), ...acknowledged }, { expiredAt: at(19) })
+  const { alerts, wait } = planEvaluation(noWait, [late], context)
+  expect(alerts[0]?.progress).toMatchObject({ since: at(20), renotify: { at: at(19) } })
+  expect(wait.since).toBe(at(20))
+})
+
 test.each([
   ['no wait begins before the first flush', waitOf(), [observed(undefined)], waitOf()],
   ['the first flush begins it', waitOf(), [observed(undefined, { flushedAt: at(20) })], waitOf(20)],

@@ -38,6 +38,8 @@ export interface Observation {
   readonly answer: Answer | undefined
   /** Whether "Escalate now" has ended the alert's last acknowledgement. */
   readonly wasPassedOn?: boolean
+  /** When the alert's last answer has run out, if that was an acknowledgement with an end. */
+  readonly expiredAt?: Instant | undefined
   /** The time of the flush, if the alert is observed because a flush has included it. */
   readonly flushedAt: Instant | undefined
   /**
@@ -70,7 +72,10 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   }
   if (progress.answer !== undefined) {
     if (isSuppressed) return suppressedAfterAnswer(progress, seen)
-    const again = begunAgain(progress, { at: progress.pausedAt ?? now, reason: `${progress.answer} ended` }, now)
+    // An acknowledgement runs out at 10:00, and instance A pages. B notices 250 ms later. Both date `renotify` to
+    // 10:00, so that B does not take A's message for an older one.
+    const at = progress.pausedAt ?? seen.expiredAt ?? now
+    const again = begunAgain(progress, { at, reason: `${progress.answer} ended` }, now)
     // The person who acknowledged `DiskFull` clicks "Escalate now", and need not be paged for it again. That does not
     // hold for a route that was muted at the time, such as the next shift.
     const isPassedOn = progress.answer === 'acknowledgement' && seen.wasPassedOn && progress.pausedAt === undefined

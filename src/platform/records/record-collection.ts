@@ -71,6 +71,12 @@ export class RecordCollection<T> {
     return record !== undefined && record.validUntil > this.#options.clock.now() ? record.value : undefined
   }
 
+  /** Returns when a record has expired. Undefined if it has not, and after the next garbage collection. */
+  expiredAt(key: string): Instant | undefined {
+    const validUntil = this.#records.get(key)?.validUntil
+    return validUntil !== undefined && validUntil <= this.#options.clock.now() ? validUntil : undefined
+  }
+
   *entries(): Generator<[key: string, value: T]> {
     const now = this.#options.clock.now()
     for (const [key, { value, validUntil }] of this.#records) if (validUntil > now) yield [key, value]

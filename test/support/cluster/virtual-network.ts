@@ -8,8 +8,11 @@ import type { Clock } from '../../../src/platform/event-loop/clock.ts'
 /** How long a packet is under way, in milliseconds. */
 const latency = 1
 
+type Deliver = (arrive: () => void) => void
+
 export class VirtualNetwork {
   readonly #clock: Clock
+  readonly #deliver: Deliver
   readonly #members = new Map<string, TransportHandlers>()
   /** The open connections, each with the IP address that has accepted it. */
   readonly #sockets = new Map<Duplex, string>()
@@ -18,8 +21,10 @@ export class VirtualNetwork {
   /** Set to true to lose all packets. Connections still work. */
   losesPackets = false
 
-  constructor(clock: Clock) {
+  /** @param streamLatency in milliseconds. By default, what is written to a connection arrives at once. */
+  constructor(clock: Clock, streamLatency = 0) {
     this.#clock = clock
+    this.#deliver = (arrive) => (streamLatency === 0 ? arrive() : clock.at(clock.now() + streamLatency, arrive))
   }
 
   /** Returns a function that connects a member with the network. All members have the same port. */
@@ -40,7 +45,7 @@ export class VirtualNetwork {
         connect: async (to) => {
           const other = this.#members.get(to.ip)
           if (other === undefined || !this.#isReachable(address, to)) throw new Error('connection refused')
-          const [here, there] = socketPair(() => this.#isReachable(address, to))
+          const [here, there] = socketPair(() => this.#isReachable(address, to), this.#deliver)
           this.#sockets.set(there, to.ip)
           there.once('close', () => this.#sockets.delete(there))
           other.onConnection(there, address)
@@ -63,22 +68,22 @@ export class VirtualNetwork {
 }
 
 /** Returns the two ends of a connection. It breaks when something is written while `isUp` is false. */
-function socketPair(isUp: () => boolean): readonly [Duplex, Duplex] {
+function socketPair(isUp: () => boolean, deliver: Deliver): readonly [Duplex, Duplex] {
   const endFor = (other: () => Duplex): Duplex =>
     new Duplex({
       allowHalfOpen: false,
       read: () => undefined,
       write(bytes, _, done) {
         if (!isUp()) return done(new Error('connection reset'))
-        other().push(bytes)
+        deliver(() => other().push(bytes))
         done()
       },
       final(done) {
-        other().push(null)
+        deliver(() => other().push(null))
         done()
       },
       destroy(error, done) {
-        other().push(null)
+        deliver(() => other().push(null))
         done(error)
       },
     })

@@ -141,6 +141,13 @@ groups:
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The clock of this machine differs from those of the other replicas{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
           description: Check the time on this machine.
+      - alert: TocsinInternalErrors
+        expr: increase(tocsin_assertions_failed_total[15m]) > 0 or (tocsin_assertions_failed_total and on (job, instance) tocsin_problem{rule="TocsinInternalErrors"} == 1)
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Tocsin has hit a bug in the last 15 minutes, and may have missed notifications{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Check that notifications arrive. Search the log for "Please report this bug", and report it.
       - alert: TocsinDown
         expr: (up == 0 and on (job, instance) last_over_time(tocsin_build_info[1d])) or on () absent(tocsin_build_info)
         for: 5m

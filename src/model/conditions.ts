@@ -1,6 +1,8 @@
 // The ways in which Tocsin can be broken. The Status tab, the log, the metric `tocsin_problem`, the shipped alerting
 // rules and their table in the manual all follow from this list, and test/system/drill.test.ts causes each condition.
 
+import { type Duration, minute } from './time/instant.ts'
+
 /** What is wrong, what to do, and how Prometheus finds out. */
 export interface Condition {
   readonly severity: 'critical' | 'warning'
@@ -22,6 +24,9 @@ const slowest = (window: string): string =>
   `histogram_quantile(0.9, sum by (job, instance, integration, le) (rate(alertmanager_notification_latency_seconds_bucket[${window}])))`
 
 const discovered = 'prometheus_notifications_alertmanagers_discovered'
+
+/** For how long a bug counts as a problem. One that occurs at every flush stays so with a usual `group_interval`. */
+export const bugWindow: Duration = 15 * minute
 
 /** What a server knows of itself, by the names of the rules. */
 export const conditions = {
@@ -138,6 +143,13 @@ export const conditions = {
     summary: 'The clock of this machine differs from those of the other replicas',
     advice: 'Check the time on this machine.',
     for: '15m',
+  },
+  TocsinInternalErrors: {
+    severity: 'warning',
+    summary: `Tocsin has hit a bug in the last ${bugWindow / minute} minutes, and may have missed notifications`,
+    advice: 'Check that notifications arrive. Search the log for "Please report this bug", and report it.',
+    // `increase` outlasts a restart, but misses a bug before the first scrape.
+    expr: `increase(tocsin_assertions_failed_total[${bugWindow / minute}m]) > 0 or (tocsin_assertions_failed_total and on (job, instance) tocsin_problem{rule="TocsinInternalErrors"} == 1)`,
   },
 } as const satisfies Readonly<Record<string, Condition>>
 

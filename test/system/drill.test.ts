@@ -15,8 +15,10 @@ import { openPage } from '../support/page-fixture.ts'
 import { type AlertRouter, dataDirectory, serverCommand, startRouter } from '../support/processes/alert-router.ts'
 import { openBrowser } from '../support/processes/browser.ts'
 import { startProcess } from '../support/processes/child-process.ts'
+import { copyWithBug } from '../support/processes/copy-with-bug.ts'
 import { freePort } from '../support/processes/free-port.ts'
 import { startPrometheusWith } from '../support/processes/prometheus.ts'
+import { takeReportedBugs } from '../support/reported-bugs.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { mountSmallDisk } from '../support/storage/small-disk.ts'
 
@@ -276,6 +278,15 @@ contexts: [{ name: test, context: { cluster: test, user: test, namespace: monito
         .use(startProcess(['strace', '-f', ...delayed, '-p', `${router.process.pid}`]))
         .printed(/attached/)
       void silence(router).catch(() => undefined)
+      return router
+    },
+  },
+  TocsinInternalErrors: {
+    heading: 'Tocsin has hit a bug',
+    async cause(site) {
+      const router = await site.start([], undefined, copyWithBug(site.scratch.path, 'prepareFlush'))
+      site.stack.defer(() => router.process.stop().then(() => void takeReportedBugs()))
+      await fire(router, 'Lost')
       return router
     },
   },

@@ -1,13 +1,14 @@
 // Announces each way in which this server is broken (src/model/conditions.ts): on the Status tab, by a metric, and once
 // in the log.
 
-import { type ConditionName, conditions } from '../../model/conditions.ts'
+import { type ConditionName, conditions, type Problems } from '../../model/conditions.ts'
 import type { TocsinEvent } from '../../model/events/event.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import type { Timer } from '../../platform/event-loop/clock.ts'
 import { gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { findProblems, type ProblemSources } from './find-problems.ts'
+import { RecentBugs } from './recent-bugs.ts'
 import { WireProblems } from './schema.ts'
 
 /** After one of these events, a condition may have begun or ended. */
@@ -41,18 +42,21 @@ const loggedElsewhere: readonly ConditionName[] = [
   'TocsinNotificationsFailing',
   'TocsinDeadLetters',
   'TocsinConfigurationRefused',
+  'TocsinInternalErrors',
 ]
 
 const names = Object.keys(conditions) as ConditionName[]
 
 export function conditionsFeature(needs: ProblemSources & Pick<Services, 'bus' | 'logger'>): Contribution {
   const { clock, bus, logger } = needs
+  const bugs = new RecentBugs(needs)
+  const findAll = (): Problems => ({ ...findProblems(needs), TocsinInternalErrors: bugs.latest })
   let logged = new Set<ConditionName>()
   let timer: Timer | undefined
   let isRunning = false
 
   function current(): WireProblems['problems'] {
-    const found = findProblems(needs)
+    const found = findAll()
     return names.flatMap((rule) => {
       const { severity, summary, advice } = conditions[rule]
       const detail = found[rule]
@@ -85,7 +89,7 @@ export function conditionsFeature(needs: ProblemSources & Pick<Services, 'bus' |
         name: 'tocsin_problem',
         help: 'Whether this replica has the problem for which the shipped rule of this name exists.',
         read() {
-          const found = findProblems(needs)
+          const found = findAll()
           return names.map((rule) => ({ labels: { rule }, value: Number(found[rule] !== undefined) }))
         },
       }),
@@ -98,6 +102,7 @@ export function conditionsFeature(needs: ProblemSources & Pick<Services, 'bus' |
     dispose() {
       isRunning = false
       timer?.cancel()
+      bugs[Symbol.dispose]()
     },
   }
 }

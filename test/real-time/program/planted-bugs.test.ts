@@ -1,23 +1,12 @@
 // A copy of the built program throws a TypeError in one of its functions.
 
-import { cpSync, globSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { startRouter, tocsinCommand } from '../../support/processes/alert-router.ts'
+import { startRouter } from '../../support/processes/alert-router.ts'
+import { copyWithBug } from '../../support/processes/copy-with-bug.ts'
 import { takeReportedBugs } from '../../support/reported-bugs.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { openWebhookSink } from '../../support/servers/webhook-sink.ts'
 import { backup, schedulesPath } from '../../support/timeline/schedule-timeline.ts'
-
-function copyWithBug(folder: string, name: string): readonly string[] {
-  for (const path of ['dist', 'package.json'])
-    cpSync(join(import.meta.dirname, '../../..', path), join(folder, path), { recursive: true })
-  const head = new RegExp(`function\\*? ${name}\\(.*\\{$`, 'm')
-  const files = globSync(join(folder, 'dist/*.js')).filter((file) => head.test(readFileSync(file, 'utf8')))
-  expect(files).not.toEqual([])
-  for (const file of files) writeFileSync(file, readFileSync(file, 'utf8').replace(head, '$& null.hunter2;'))
-  return tocsinCommand(join(folder, 'dist/main.js'))
-}
 
 test.each([
   ['POST /api/v2/alerts', 'mergeAlerts'],

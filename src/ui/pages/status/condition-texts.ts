@@ -39,6 +39,10 @@ export function conditionTexts(): Readonly<Record<ConditionName, ConditionText |
       title: t`These replicas have another configuration`,
       advice: t`One alert may open two incidents. Give all replicas the same file, and reload each.`,
     },
+    TocsinInternalErrors: {
+      title: t`Tocsin has hit a bug`,
+      advice: t`Check that notifications arrive, and report the bug with its stack trace from the log. This warning ends 15 minutes after the last error.`,
+    },
     TocsinAlertsArriveEnded: undefined,
     TocsinConfigurationRefused: undefined,
     TocsinConfigurationPartRefused: undefined,

@@ -19,7 +19,7 @@ export function heartbeatsFeature({ logger, coordinator, membership, ...needs }:
   const heartbeats = new Heartbeats({
     ...needs,
     config: () => coordinator.config,
-    dispatchProblem: () => coordinator.current.dispatcher.findProblem(),
+    dispatchProblem: () => coordinator.findProblem(),
     isSettling: () => membership.turns.settling() !== undefined,
   })
   const outbound = new Counter({

@@ -232,7 +232,7 @@ function setUpLoads() {
     dispatcher.adoptGroups(previous, alerts, clock.now())
     return dispatcher
   }
-  return { clock, bus, receiver, flushes, load }
+  return { clock, bus, timers, receiver, flushes, load }
 }
 
 describe.each(['reload', 'restart'])('after a %s at 03:01', (kind) => {
@@ -252,6 +252,14 @@ describe.each(['reload', 'restart'])('after a %s at 03:01', (kind) => {
     await clock.advanceTo(at('03:06'))
     expect(flushes).toEqual(['03:00:30', ...expected].map((time) => `${time} {}:{}`))
   })
+})
+
+test('a closed group leaves no timer that its next alert could inherit at a restart', async () => {
+  const { clock, timers, load } = setUpLoads()
+  load([]).dispatch([postedAt('03:00', { ends: '03:01' })], clock.now())
+  expect([...timers.all()]).toHaveLength(1)
+  await clock.advanceTo(at('03:06'))
+  expect([...timers.all()]).toEqual([])
 })
 
 test('the group of an alert is announced, and so is its timeout, but not a resolution by its client', async () => {

@@ -41,6 +41,14 @@ describe('NotificationLog', () => {
     expect(open().size).toBe(8)
   })
 
+  it('announces a new entry, so that other instances do not send the notification too', async () => {
+    const { log, delivered } = setUp()
+    const announced: string[] = []
+    log.subscribe((key) => announced.push(key))
+    await log.record(delivered())
+    expect(announced).toEqual([entryKey(groupKey, integration)])
+  })
+
   it('finds the last entry of a group and an integration, and no other', async () => {
     const { log, delivered, clock } = setUp()
     await log.record(delivered())

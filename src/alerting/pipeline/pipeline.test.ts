@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { notificationWith } from '../../../test/support/delivery.ts'
 import { alertsOf, configOf, labelsOf, namesOf, noon, timeOfDay } from '../../../test/support/flushes.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
+import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { Inhibitor } from '../inhibition/inhibitor.ts'
@@ -70,4 +71,18 @@ test.each([
 
 test('an alert counts as silenced even if it is inhibited too', () => {
   expect([...openPipeline().pipeline.silenced(flushOf('A Both Inhibited'))]).toEqual([labelsOf('Both').fingerprint])
+})
+
+test('a silence for some receivers is given the labels of the receiver', () => {
+  const pipeline = new Pipeline({
+    bus: new EventBus(),
+    inhibitor: new Inhibitor([], () => 0),
+    timeIntervals,
+    receiverLabels: new Map(['day', 'night'].map((name) => [name, LabelSet.fromRecord({ name })])),
+    silences: { silencedBy: (_, __, receiver) => (receiver?.get('name') === 'night' ? ['s'] : []) },
+  })
+  expect(['day', 'night'].map((receiver) => namesOf(pipeline.run(flushOf('A', { receiver })).alerts))).toEqual([
+    'A',
+    '',
+  ])
 })

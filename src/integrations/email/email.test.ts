@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { decodeEmail, emailDelivery, noNetwork } from '../../../test/support/integrations/email-fixture.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
+import type { MailProgress } from '../../model/notification.ts'
 import { bindIntegration } from '../integration.ts'
 import type { MailResult, MailServer, OutgoingMail } from '../mail.ts'
 import type { Payload } from '../rendering/payload.ts'
@@ -12,7 +13,11 @@ function render(text: string, payload: Payload): string {
   return text.replaceAll('{{ alertname }}', payload.commonLabels.get('alertname'))
 }
 
-async function send(options: Readonly<Record<string, unknown>>, outcome: MailResult = { sent: true }) {
+async function send(
+  options: Readonly<Record<string, unknown>>,
+  outcome: MailResult = { sent: true },
+  progress?: MailProgress,
+) {
   const sent: { mail: OutgoingMail; server: MailServer }[] = []
   const config = decodeEmail(JSON.stringify({ to: 'to@x', from: 'from@x', smarthost: 'mail:25', html: '', ...options }))
   const integration = bindIntegration(
@@ -39,7 +44,10 @@ async function send(options: Readonly<Record<string, unknown>>, outcome: MailRes
       },
     },
   )
-  const result = await integration.send(emailDelivery({ alertname: 'Disk' }), new AbortController().signal)
+  const result = await integration.send(
+    { ...emailDelivery({ alertname: 'Disk' }), progress },
+    new AbortController().signal,
+  )
   return { result, sent }
 }
 
@@ -93,6 +101,11 @@ describe('an invalid mail is neither sent nor retried', () => {
     expect(result).toEqual({ sent: false, retry: false, reason: 'other', error })
     expect(sent).toEqual([])
   })
+})
+
+test('a deferred mail goes only to the recipients that do not have it yet', async () => {
+  const { sent } = await send({ to: 'a@x, b@x, c@x' }, { sent: true }, { done: ['a@x', 'c@x'], deferred: ['b@x'] })
+  expect(sent.map(({ mail }) => mail.to)).toEqual([['b@x']])
 })
 
 test('a failure of the transport is returned', async () => {

@@ -7,6 +7,8 @@ import {
   config,
   defaultTimings,
   post,
+  receiver,
+  reload,
   resolved,
   restart,
   silence,
@@ -188,4 +190,22 @@ describe('an end that Prometheus resends for 15 minutes', () => {
       .until('30m')
       .sends('30s /a first notification: A', '5m1s /a all alerts resolved: -A')
   })
+})
+
+describe('a resolution that its receiver does not accept', () => {
+  const shortRepeat = config({ route: { ...defaultTimings, repeat_interval: '10m' } })
+  const failing = (answers: number) =>
+    timeline(shortRepeat)
+      .at('0s', post('A'))
+      .at('1m', receiver('/a', { answers }), post(resolved('A')))
+      .at('2h', receiver('/a', { answers: 200 }))
+      .until('2h10m')
+  const expected = ['30s /a first notification: A', expect.stringMatching(/^2h.* all alerts resolved: -A$/)]
+
+  test('is sent after the log entry would have expired', () => failing(400).delivers(...expected))
+
+  test('is sent although a reload follows the garbage collection of its alert', () =>
+    failing(503)
+      .at('1h', reload(shortRepeat))
+      .delivers(...expected))
 })

@@ -14,7 +14,7 @@ import type { RotaStore } from '../rotas/rota-store.ts'
 export interface EscalationSources {
   readonly clock: Clock
   readonly bus: EventBus
-  readonly acknowledgements: Pick<AcknowledgementStore, 'find' | 'endOf' | 'passOn' | 'wasPassedOn'>
+  readonly acknowledgements: Pick<AcknowledgementStore, 'find' | 'endOf' | 'expiredAt' | 'passOn' | 'wasPassedOn'>
   readonly delivery: Pick<RotaDelivery, 'destinationsOf' | 'recipientsOf' | 'drop' | 'release'>
   readonly rotas: Pick<RotaStore, 'leadsTo'>
   readonly currentState: Pick<CurrentState, 'prepare' | 'awaitsResend'>

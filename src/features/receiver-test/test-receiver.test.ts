@@ -96,7 +96,7 @@ describe('the test of a receiver', () => {
   it('does not show the response with an access token when the message then fails', async () => {
     respond = (_, response) => response.end('{"access_token":"canary"}')
     const attempts = await run({
-      wechat_configs: [{ api_url: allowed, api_secret: 'secret', corp_id: 'c', message: '{{ template "none" }}' }],
+      wechat_configs: [{ api_url: allowed, api_secret: 'secret', corp_id: 'c', to_user: '{{ template "none" }}' }],
     })
     expect(server.requests).toHaveLength(1)
     expect(JSON.stringify(attempts)).not.toContain('canary')

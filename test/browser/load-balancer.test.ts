@@ -132,6 +132,22 @@ test('the link of a notification acknowledges, and the list follows by itself', 
   expect([...list.complaints, ...phone.complaints]).toEqual([])
 })
 
+test('a list that has missed a change catches up while the event stream is open', async () => {
+  await using list = await open('/alerts?filter={alertname=~"GroupC|Unannounced"}')
+  const { page } = list
+  await page.addInitScript(() => {
+    const listen = EventSource.prototype.addEventListener
+    EventSource.prototype.addEventListener = function (...call: Parameters<typeof listen>) {
+      if (call[0] === 'open') listen.apply(this, call)
+    }
+  })
+  await page.reload()
+  await page.getByText('live', { exact: true }).waitFor()
+  await fire([{ alertname: 'Unannounced', instance: 'host-of-Unannounced' }])
+  await page.getByText('host-of-Unannounced').first().waitFor()
+  expect(list.complaints).toEqual([])
+})
+
 test('older entries are read page by page, by the page and by the command', async () => {
   await fire(Array.from({ length: 1100 }, (_, index) => ({ alertname: 'Many', index: `i${index}` })))
   const { stdout } = await runCommand([

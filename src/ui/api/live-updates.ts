@@ -1,6 +1,6 @@
 // Keeps the page's queries up to date. The server's event stream reports what has changed, and LiveUpdates refetches
-// the affected queries. Without the stream, it refetches all queries at intervals. It refetches nothing while the user
-// edits a silence.
+// the affected queries. It also refetches all queries at intervals. It refetches nothing while the user edits a
+// silence.
 
 import type { QueryClient } from '@tanstack/react-query'
 import type { WireChange, WireGroups } from '../../api/tocsin/schema.ts'
@@ -21,13 +21,13 @@ const minPause: Duration = 1_000
  * response again.
  */
 const stormPause: Duration = 3_000
-const pollInterval: Duration = 15_000
 
 /**
- * The poll interval while the event stream is open or the tab is hidden. The page polls even with the stream, because
- * the server sends no event when an alert reaches its end.
+ * The page polls even while the event stream is open. The server sends no event when an alert reaches its end, and
+ * behind a load balancer, one replica may announce a change while another still answers with an older list.
  */
-const slowPollInterval: Duration = 60_000
+const pollInterval: Duration = 15_000
+const hiddenPollInterval: Duration = 60_000
 
 /**
  * The delay before the page reopens an event stream that the browser has closed. After most errors the browser itself
@@ -199,8 +199,7 @@ export class LiveUpdates {
     let sinceLastPoll: Duration = 0
     return this.#clock.every(pollInterval, () => {
       sinceLastPoll += pollInterval
-      const isSlow = document.hidden || this.#connection.state.value.mode === 'live'
-      if (isSlow && sinceLastPoll < slowPollInterval) return
+      if (document.hidden && sinceLastPoll < hiddenPollInterval) return
       sinceLastPoll = 0
       this.#invalidate(queryNames)
     })

@@ -250,7 +250,9 @@ describe('the actions', () => {
     await expect.poll(() => lines(page).count()).toBe(0)
     await page.getByRole('button', { name: 'Undo' }).last().click()
     await expect.poll(() => lines(page).count()).toBe(3)
-    for (const line of await lines(page).all()) await expire((await line.getAttribute('data-silence')) ?? '')
+    // An expired silence leaves the list, so all ids are read first.
+    const restored = await Promise.all((await lines(page).all()).map((line) => line.getAttribute('data-silence')))
+    for (const id of restored) await expire(id ?? '')
   })
 
   test('keyboard shortcuts', async () => {

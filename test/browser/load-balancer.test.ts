@@ -136,10 +136,12 @@ test('a list that has missed a change catches up while the event stream is open'
   await using list = await open('/alerts?filter={alertname=~"GroupC|Unannounced"}')
   const { page } = list
   await page.addInitScript(() => {
-    const listen = EventSource.prototype.addEventListener
-    EventSource.prototype.addEventListener = function (...call: Parameters<typeof listen>) {
-      if (call[0] === 'open') listen.apply(this, call)
-    }
+    const { addEventListener } = EventTarget.prototype
+    Object.assign(EventSource.prototype, {
+      addEventListener(type: string, listener: EventListener) {
+        if (type === 'open') addEventListener.call(this, type, listener)
+      },
+    })
   })
   await page.reload()
   await page.getByText('live', { exact: true }).waitFor()

@@ -5,7 +5,6 @@
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import { holdAfterFreeze, minLongFreeze } from '../../model/longest-waits.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import { reportIfBug } from '../../platform/bug-reports.ts'
 import { every, pause } from '../../platform/event-loop/clock.ts'
@@ -58,8 +57,6 @@ export class Coordinator {
   readonly #unsubscribe: () => void
   readonly #gcTimer: Timer
   #startAt: Instant
-  /** The end of `holdAfterFreeze`. */
-  #heldUntil: Instant = 0
   /** Undefined before the first load. */
   #context: FlushContext | undefined
   /** What the next load reads. It is only the Kubernetes resources, unless one of its callers has asked for all. */
@@ -77,7 +74,7 @@ export class Coordinator {
       context: () => this.flushContext,
       current: () => this.current,
       loaded: () => this.#loaded,
-      startAt: () => Math.max(this.#startAt, this.#heldUntil),
+      startAt: () => this.#startAt,
       onAlertsChanged: (alerts, now) => this.#alertsChanged(alerts, now),
     })
     this.deliveries = this.#services.deliveries
@@ -88,12 +85,9 @@ export class Coordinator {
     this.#restoredRoutes = new RestoredRoutes({ notificationLog, records, retention })
     notificationLog.retainWhile((entry) => !!this.#context && isStillNeeded(entry, this.#context, clock.now()))
     alerts.setReferenceSource(() => this.#alertsInGroups())
+    // The time in which the process is frozen does not count towards the start delay.
     clock.onSuspension((length) => {
-      const frozenAt = clock.now() - length
-      // The time in which the process is frozen does not count towards the start delay.
-      if (this.#startAt > frozenAt) this.#startAt += length
-      // A freeze during the hold begins no new one. A process that keeps freezing would otherwise never notify.
-      if (length >= minLongFreeze && this.#heldUntil < frozenAt) this.#heldUntil = clock.now() + holdAfterFreeze
+      if (this.#startAt > clock.now() - length) this.#startAt += length
     })
     this.#gcTimer = every(clock, inhibitorGcInterval, () => this.#loaded?.inhibitor.dropResolved(clock.now()))
   }
@@ -134,12 +128,6 @@ export class Coordinator {
     return this.current.config
   }
 
-  /** Returns why groups are not being flushed, or undefined if they are. The hold after a freeze is no problem. */
-  findProblem(): string | undefined {
-    if (this.#options.clock.now() < this.#startAt) return 'the start delay has not elapsed'
-    return this.current.dispatcher.findProblem()
-  }
-
   /** Returns the open groups with this key. There are none before the first load. */
   groupsWithKey(key: string): readonly Group[] {
     return this.#loaded?.dispatcher.groupsWithKey(key) ?? []
@@ -173,7 +161,6 @@ export class Coordinator {
     const { alerts, clock } = this.#options
     const now = clock.now()
     this.#startAt += by
-    this.#heldUntil += by
     if (this.#loaded === undefined) return
     for (const alert of alerts.all()) this.#loaded.inhibitor.alertChanged(alert, now)
     for (const group of this.#loaded.dispatcher.groups())

@@ -213,6 +213,10 @@ test('the dispatcher reports a flush that is more than a minute late', async () 
   expect(dispatcher.findProblem()).toBeUndefined()
 })
 
+test('the dispatcher reports that it flushes nothing during the start delay', () => {
+  expect(setUp({ startDelay: minute }).dispatcher.findProblem()).toBe('the start delay has not elapsed')
+})
+
 /** `load` starts a dispatcher with these alerts: as in a reload if it gets the previous one, or as in a restart. */
 function setUpLoads() {
   const clock = new ManualClock(at('03:00'))

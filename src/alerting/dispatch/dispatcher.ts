@@ -131,10 +131,11 @@ export class Dispatcher {
     return this.#groups.size
   }
 
-  /** Returns why groups are not being flushed after `startAt`, or undefined if they are. */
+  /** Returns why groups are not being flushed, or undefined if they are. */
   findProblem(): string | undefined {
     const { clock, startAt, settling } = this.#options
     const now = clock.now()
+    if (now < startAt()) return 'the start delay has not elapsed'
     if (settling?.() !== undefined) return 'this replica is catching up with its cluster'
     for (const { nextFlush } of this.#groups) {
       if (Math.max(nextFlush, startAt()) < now - minute) return 'the flush of a group is more than a minute late'

@@ -25,7 +25,7 @@ import type { GroupTimer } from './group-timers.ts'
 export interface GroupOwner {
   /** Returns a promise while this instance catches up with its cluster. Flushes wait, as alerts may be outdated. */
   readonly settling?: (() => Promise<void> | undefined) | undefined
-  /** Returns the end of `--dispatch.start-delay`, or of the hold after a freeze. It moves with the wall clock. */
+  /** Returns the end of `--dispatch.start-delay`, which moves when the wall clock is set. */
   readonly startAt: () => Instant
   /** Runs the phases of a flush (flush/flush-phases.ts). Resolves with true if nothing is left to deliver. */
   notify(notification: Notification, group: Group): Promise<boolean>

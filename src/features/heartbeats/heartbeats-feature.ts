@@ -19,7 +19,7 @@ export function heartbeatsFeature({ logger, coordinator, membership, ...needs }:
   const heartbeats = new Heartbeats({
     ...needs,
     config: () => coordinator.config,
-    dispatchProblem: () => coordinator.findProblem(),
+    dispatchProblem: () => coordinator.current.dispatcher.findProblem(),
     isSettling: () => membership.turns.settling() !== undefined,
   })
   const outbound = new Counter({

@@ -141,12 +141,4 @@ describe('the outbound heartbeat', () => {
     const { body } = await testbed.call({ method: 'GET', path: '/api/tocsin/v1/operation' })
     expect(JSON.parse(body).outboundHeartbeat?.problem).toEqual(problem)
   })
-
-  test('is sent at once after a freeze, while the flushes are held', async () => {
-    await using testbed = await openVirtualTestbed({ config: withHeartbeat })
-    await testbed.call({ method: 'POST', path: '/api/v2/alerts', body: [{ labels: { alertname: 'A' } }] })
-    testbed.suspend(200)
-    await testbed.until(215)
-    expect(testbed.received().map((request) => (request.at - testbed.start) / 1000)).toEqual([200, 210])
-  })
 })

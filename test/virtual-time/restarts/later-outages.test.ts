@@ -8,7 +8,6 @@ import {
   crashAndSetClock,
   defaultTimings,
   post,
-  receiver,
   resolved,
   restart,
   silence,
@@ -94,53 +93,21 @@ describe('a freeze', () => {
       .until('8m')
       .sends(first))
 
-  // This is how both a resend that has expired in the socket and a real end arrive.
-  const ended = post({ ...rule('A'), endsAt: at('12:06') })
-  const frozen = fired.at('1m', suspend(600)).at('11m1s', ended).until('15m')
-  const resolution = '11m10s /a all alerts resolved: -A'
+  const stale = post({ ...rule('A'), endsAt: at('12:06') })
+  const frozen = fired.at('1m', suspend(600)).at('11m1s', stale).until('15m')
 
-  test('resolves nothing for an expired resend if a fresh one follows within ten seconds', () =>
-    frozen.at('11m9s', post(rule('A'))).sends(first))
+  test('resolves nothing for a resend that has expired in the socket', () =>
+    frozen.at('12m', post(rule('A'))).sends(first))
 
-  test('resolves an alert whose end was posted meanwhile, ten seconds later', () => frozen.sends(first, resolution))
+  test('resolves the alert of a job that has posted its end once, during the freeze', () =>
+    fired
+      .at('1m', suspend(600))
+      .at('11m1s', post({ ...rule('A'), endsAt: at('12:06'), generatorURL: 'http://jobs.example' }))
+      .until('15m')
+      .sends(first, '11m30s /a all alerts resolved: -A'))
 
-  test('does not hide the next outage of such an alert', () =>
-    frozen.at('11m40s', post(rule('A', '12:11'))).sends(first, resolution, '11m40s /a first notification: A'))
-
-  const waiting = timeline(config({ route }))
-    .at('0s', post(rule('A')))
-    .until('10m')
-  const lasting = post(alert('A', { endsAt: '+1d' }))
-
-  test.each([
-    [59, '1m9s'],
-    [60, '1m20s'],
-  ])('of %i seconds lets the overdue flush happen at %s', (seconds, sentAt) =>
-    waiting.at('10s', suspend(seconds)).until('2m').sends(`${sentAt} /a first notification: A`),
-  )
-
-  test('during the hold neither restarts nor extends it', () =>
-    timeline(config({ route }))
-      .at('0s', lasting)
-      .every('65s', { from: '10s', to: '10m' }, suspend(60))
-      .sends('2m15s /a first notification: A'))
-
-  test('holds an escalation step, which is not paged for an alert that has ended meanwhile', async () => {
-    const escalating = config({
-      route: { ...route, escalate: [{ after: '5m', receiver: 'b' }] },
-      receivers: [webhook('b')],
-    })
-    const overdue = timeline(escalating).at('0s', lasting).at('1m', suspend(600)).until('12m')
-    await overdue.sends(first, '11m10s /b first notification: A')
-    await overdue.at('11m2s', post(resolved('A'))).sends(first, resolution)
-  })
-
-  test('holds no retry', () =>
-    timeline(config({ route }))
-      .at('0s', receiver('/a', { answers: 503 }), lasting)
-      .at('40s', receiver('/a', { answers: 200 }), suspend(120))
-      .until('3m')
-      .delivers('2m40s /a first notification: A'))
+  test('resolves an alert when its end is reported again', () =>
+    frozen.at('12m', stale).sends(first, '12m30s /a all alerts resolved: -A'))
 })
 
 describe('with repeat_interval: 1y and without send_resolved', () => {

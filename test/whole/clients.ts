@@ -118,7 +118,7 @@ export class Clients {
     const start = isUntimed || startsAt === undefined || !(isFiring || isAgain) ? {} : { startsAt: iso(startsAt) }
     const times = { ...start, ...(!(isFiring && isUntimed) && { endsAt: iso(until) }) }
     this.#posted.set(alert, { isFiring, startsAt, until })
-    this.#confirm(members, { kind: 'alert', id: alert, alert, until }, at)
+    this.#confirm(members, { kind: 'alert', id: alert, alert, until, ...(start.startsAt && { startsAt }) }, at)
     for (const member of members) await send(member, alert, times)
   }
 

@@ -55,8 +55,8 @@ export interface Fact {
   /** For an override: the two members, as `chat-a chat-b`. */
   readonly alert: string
   readonly until: number
-  /** For an alert that the model of Prometheus has posted. */
-  readonly startsAt?: number
+  /** For an alert that was posted with its start. */
+  readonly startsAt?: number | undefined
 }
 
 export interface AnswerRule {

@@ -206,11 +206,18 @@ class Judge {
   #wasFlushed(row: Outcome): boolean {
     const { alert } = this.#asked
     const { from = 0 } = this.#episode ?? {}
+    // A route was muted until 12:30, and the alert has been unconfirmed since 12:24. It waits, and nothing is due.
+    const isUnconfirmed = this.#views(this.#time, this.#time).every(
+      (view) => view.mayFire.has(alert) && !view.firing.has(alert),
+    )
+    const awaitsResend = isUnconfirmed && row.state === 'waiting' && this.#asked.answer.summary.includes('unconfirmed')
     const isIn = (view: View) =>
       view.isActive &&
       view.firing.has(alert) &&
       (!row.integration || !!integrationOf(view.setup, endpointOf(row))) &&
-      routesOf(view.setup, alert).some(({ receiver }) => receiver === row.receiver)
+      routesOf(view.setup, alert).some(
+        (route) => route.receiver === row.receiver && !(awaitsResend && isSuppressedOn(view, alert, route)),
+      )
     const isHeldUp = this.#messages(row).some(
       (each) => each.answer !== 200 && each.at > from - retryInterval - longestBackoff && each.at <= this.#time,
     )

@@ -51,9 +51,11 @@ export function notificationReason(
 /**
  * Whether a step gets resolutions only once nothing fires. The step was paged for db-1 and db-2 at 02:00, and both are
  * acknowledged. db-1 resolves at 03:00. A message about that would list db-2 as firing, and so page the step again.
+ * If db-2 is not acknowledged but unconfirmed, the step gets that message, as it would have without the downtime.
  */
 export function awaitsLastResolution(notification: Notification, state: Acknowledged): boolean {
-  return notification.path.step !== undefined && !needsAttention(notification, state)
+  const { path, isUnconfirmed } = notification
+  return path.step !== undefined && !needsAttention(notification, state) && (state.isAcknowledged || !isUnconfirmed)
 }
 
 /** Returns the firing alerts of a notification, except those in `notDue`. */

@@ -3,14 +3,11 @@
 
 import { type Alert, type Extension, isFromRule } from './alert.ts'
 import { maxResendWait } from './longest-waits.ts'
-import { type Duration, hour, type Instant, second } from './time/instant.ts'
+import { type Duration, hour, type Instant } from './time/instant.ts'
 import { timestampOf } from './time/timestamp.ts'
 
 /** After a longer downtime, Prometheus does not continue an alert either (--rules.alert.for-outage-tolerance). */
 const outageTolerance: Duration = hour
-
-/** How long a busy machine may take to read the requests that have arrived during a freeze. */
-const backlogTime: Duration = 10 * second
 
 /** Returns the alert with another end. It keeps the end that its client has posted as `originalEnd`. */
 export function withEnd(alert: Alert, end: Instant, changes: Partial<Extension> = {}): Alert {
@@ -62,16 +59,4 @@ export function asSeenBy(update: Alert, stored: Alert | undefined, now: Instant)
   const mayHaveRestarted =
     resendDueAt > 0 && resumedAt - originalEnd < outageTolerance && update.startsAt.at > resumedAt - maxResendWait
   return update.startsAt.at <= originalEnd || mayHaveRestarted ? stored : asPosted(stored)
-}
-
-/**
- * Whether an update that looks like an end may be a resend that has waited in the socket. Tocsin is frozen from 03:00
- * to 03:10, and then reads the resend of 03:01, which was valid until 03:05. If the alert has really ended at 03:05,
- * Prometheus reports that again within two minutes. A job may report its end only once, so the rule applies only to
- * alerts whose URL has Prometheus' query.
- */
-export function mayBeStaleResend(update: Alert, { extension }: Alert, now: Instant): boolean {
-  if (extension === undefined || !update.generatorURL.includes('g0.expr=')) return false
-  const resumedAt = extension.resendDueAt - maxResendWait
-  return now < resumedAt + backlogTime && extension.originalEnd < update.endsAt.at && update.endsAt.at < resumedAt
 }

@@ -13,6 +13,12 @@ export const maxResendWait: Duration = 2 * minute
  */
 export const maxUnconfirmedTime: Duration = 15 * minute
 
+/** A shorter freeze is no reboot: Prometheus has kept its alerts, and no resend has expired while it waited. */
+export const minLongFreeze: Duration = minute
+
+/** Of flushes after a long freeze, so that an expired resend and the fresh one behind it are both read first. */
+export const holdAfterFreeze: Duration = 10 * second
+
 /** For a paused service, whatever `Retry-After` asks. One answer, perhaps a proxy's, must not delay later alerts. */
 export const maxPause: Duration = minute
 

@@ -2,7 +2,6 @@
 
 import { type Alert, isFromRule, isResolvedAt } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
-import { mayBeStaleResend } from '../../model/extension.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { alertNameLabel } from '../../model/labels/label-set.ts'
 import { type Duration, type Instant, minute, second, type Timestamp } from '../../model/time/instant.ts'
@@ -236,9 +235,7 @@ export class AlertStore implements AsyncDisposable {
   /** Returns undefined if the update is dropped. */
   #admit(update: Alert, context: UpdateContext): UpdatePlan | undefined {
     const { fingerprint } = update.labels
-    const stored = this.find(fingerprint)
-    if (stored && this.#hasWaitedInSocket(update, stored, context)) return undefined
-    const plan = planUpdate(update, stored, this.#isRemoved(fingerprint), context)
+    const plan = planUpdate(update, this.find(fingerprint), this.#isRemoved(fingerprint), context)
     const late = arrivalAfterEnd(update, plan.before, context)
     if (late) this.#bus.emit({ type: 'alert received ended', ...late })
     if (this.#limit === undefined) return plan
@@ -247,12 +244,6 @@ export class AlertStore implements AsyncDisposable {
     if (this.#limit.admit({ alertname, fingerprint, endsAt: endsAt.at, now: context.now })) return plan
     this.#bus.emit({ type: 'alert limited', alertname })
     return undefined
-  }
-
-  /** Restored alerts and copies were extended for a start, before which no request can have waited. */
-  #hasWaitedInSocket(update: Alert, stored: Alert, { from, now }: UpdateContext): boolean {
-    if (from !== 'client' || !mayBeStaleResend(update, stored, now)) return false
-    return !this.isRestored(stored.labels.fingerprint) && !this.isCopy(stored.labels.fingerprint)
   }
 
   /** Returns whether the response has to wait for the disk. */

@@ -105,6 +105,17 @@ test.each([
   expect(bench.sent).toEqual([`${sentAt} a first notification: A`])
 })
 
+test('the start delay is a reason why nothing is flushed, but the hold after a freeze is not', async () => {
+  const bench = await FlushBench.start({}, { startAt: noon + 3 * minute })
+  await bench.post('A')
+  expect(bench.coordinator.current.dispatcher.findProblem()).toBe('the start delay has not elapsed')
+  await bench.until('4m')
+  bench.clock.suspend(10 * minute)
+  await bench.until('14m5s')
+  expect(bench.group().nextFlush).toBeLessThan(noon + 13 * minute)
+  expect(bench.coordinator.current.dispatcher.findProblem()).toBeUndefined()
+})
+
 test('the next flush of a group moves with the wall clock', async () => {
   const bench = await FlushBench.start()
   await bench.post('A')

@@ -5,6 +5,7 @@
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
+import { holdAfterFreeze, minLongFreeze } from '../../model/longest-waits.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import { reportIfBug } from '../../platform/bug-reports.ts'
 import { every, pause } from '../../platform/event-loop/clock.ts'
@@ -57,6 +58,8 @@ export class Coordinator {
   readonly #unsubscribe: () => void
   readonly #gcTimer: Timer
   #startAt: Instant
+  /** The end of `holdAfterFreeze`. */
+  #heldUntil: Instant = 0
   /** Undefined before the first load. */
   #context: FlushContext | undefined
   /** What the next load reads. It is only the Kubernetes resources, unless one of its callers has asked for all. */
@@ -74,7 +77,7 @@ export class Coordinator {
       context: () => this.flushContext,
       current: () => this.current,
       loaded: () => this.#loaded,
-      startAt: () => this.#startAt,
+      startAt: () => Math.max(this.#startAt, this.#heldUntil),
       onAlertsChanged: (alerts, now) => this.#alertsChanged(alerts, now),
     })
     this.deliveries = this.#services.deliveries
@@ -85,9 +88,12 @@ export class Coordinator {
     this.#restoredRoutes = new RestoredRoutes({ notificationLog, records, retention })
     notificationLog.retainWhile((entry) => !!this.#context && isStillNeeded(entry, this.#context, clock.now()))
     alerts.setReferenceSource(() => this.#alertsInGroups())
-    // The time in which the process is frozen does not count towards the start delay.
     clock.onSuspension((length) => {
-      if (this.#startAt > clock.now() - length) this.#startAt += length
+      const frozenAt = clock.now() - length
+      // The time in which the process is frozen does not count towards the start delay.
+      if (this.#startAt > frozenAt) this.#startAt += length
+      // A freeze during the hold begins no new one. A process that keeps freezing would otherwise never notify.
+      if (length >= minLongFreeze && this.#heldUntil < frozenAt) this.#heldUntil = clock.now() + holdAfterFreeze
     })
     this.#gcTimer = every(clock, inhibitorGcInterval, () => this.#loaded?.inhibitor.dropResolved(clock.now()))
   }
@@ -161,6 +167,7 @@ export class Coordinator {
     const { alerts, clock } = this.#options
     const now = clock.now()
     this.#startAt += by
+    this.#heldUntil += by
     if (this.#loaded === undefined) return
     for (const alert of alerts.all()) this.#loaded.inhibitor.alertChanged(alert, now)
     for (const group of this.#loaded.dispatcher.groups())
@@ -284,9 +291,11 @@ export class Coordinator {
   /** Connects the groups to the phases of a flush, and to the delivery. */
   #dispatcherOptions(): Omit<DispatcherOptions, 'route'> {
     const { bus, clock, groupTimers: timers, retention, turns } = this.#options
-    const { deliveries, escalator, retiredPaths, startAt } = this.#services
+    const { deliveries, escalator, retiredPaths } = this.#services
     return {
-      ...{ bus, clock, retention, startAt, timers },
+      ...{ bus, clock, retention, timers },
+      startAt: () => this.#startAt,
+      heldUntil: () => this.#heldUntil,
       notify: (notification, group) => flushGroup(notification, group, this.flushContext),
       onGroupStop: (group) => {
         deliveries.rotaDelivery.release(group)

@@ -15,7 +15,7 @@ import type { GroupTimer, GroupTimers } from './group-timers.ts'
 import { type HasNotified, movedTimers } from './moved-timers.ts'
 import { type AdoptedGroup, type GroupAssignment, type PlannedGroup, planAdoption } from './plan-adoption.ts'
 
-export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'startAt'> {
+export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'startAt' | 'heldUntil'> {
   readonly clock: Clock
   readonly bus: EventBus
   /** The root of the route tree. */
@@ -59,6 +59,7 @@ export class Dispatcher {
       onEmpty: (group) => this.#close(group),
       settling: options.settling,
       startAt: options.startAt,
+      heldUntil: options.heldUntil,
       onStop: options.onGroupStop,
     }
   }
@@ -133,12 +134,13 @@ export class Dispatcher {
 
   /** Returns why groups are not being flushed, or undefined if they are. */
   findProblem(): string | undefined {
-    const { clock, startAt, settling } = this.#options
+    const { clock, startAt, heldUntil, settling } = this.#options
     const now = clock.now()
     if (now < startAt()) return 'the start delay has not elapsed'
     if (settling?.() !== undefined) return 'this replica is catching up with its cluster'
+    const earliest = Math.max(startAt(), heldUntil?.() ?? 0)
     for (const { nextFlush } of this.#groups) {
-      if (Math.max(nextFlush, startAt()) < now - minute) return 'the flush of a group is more than a minute late'
+      if (Math.max(nextFlush, earliest) < now - minute) return 'the flush of a group is more than a minute late'
     }
     return undefined
   }

@@ -27,6 +27,8 @@ export interface GroupOwner {
   readonly settling?: (() => Promise<void> | undefined) | undefined
   /** Returns the end of `--dispatch.start-delay`, which moves when the wall clock is set. */
   readonly startAt: () => Instant
+  /** Returns the end of `holdAfterFreeze`. */
+  readonly heldUntil?: (() => Instant) | undefined
   /** Runs the phases of a flush (flush/flush-phases.ts). Resolves with true if nothing is left to deliver. */
   notify(notification: Notification, group: Group): Promise<boolean>
   /** Called when the `timer` of the group has changed. */
@@ -282,12 +284,15 @@ export class Group {
   }
 
   /**
-   * Returns true if `task` has to wait for the start delay or for `GroupOwner.settling`, and runs it afterwards.
-   * Otherwise, only returns false.
+   * Returns true if `task` has to wait for the start delay, the hold after a freeze or `GroupOwner.settling`, and runs
+   * it afterwards. A flush with a new alert is not held, because that alert might resolve before anyone is notified.
    */
   #postpone(task: (now: Instant) => void): boolean {
     const clock = this.#clock
-    const startAt = this.#owner.startAt()
+    const heldUntil = this.#owner.heldUntil?.() ?? 0
+    const isNew = (alert: Alert) => this.isUnprocessed(alert.labels.fingerprint) && !isResolvedAt(alert, clock.now())
+    const isHeld = clock.now() < heldUntil && !Iterator.from(this.#alerts).some(isNew)
+    const startAt = isHeld ? heldUntil : this.#owner.startAt()
     if (clock.now() < startAt) {
       this.#runAt(startAt, task)
       return true

@@ -33,7 +33,7 @@ export interface SharedServices {
   readonly deliveries: DeliveryChain
   /** `--data.retention`. */
   readonly retention: Duration
-  /** Returns the end of `--dispatch.start-delay`. No group is flushed before that. */
+  /** Returns the end of `--dispatch.start-delay`, or of `holdAfterFreeze` if that is later. */
   readonly startAt: () => Instant
   /** Calls `notify`, and traces the flush until the promise resolves. */
   readonly traceFlush?: ((notification: Notification, notify: () => Promise<boolean>) => Promise<boolean>) | undefined

@@ -6,7 +6,7 @@ import { LruMap } from 'toad-cache'
 import { type Alert, hasExpired, isFromRule, isResolvedAt } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import { afterClockSetBack, inhibitsAllUntil, isUnconfirmed, resendPause, withEnd } from '../../model/extension.ts'
-import { maxResendWait, maxUnconfirmedTime } from '../../model/longest-waits.ts'
+import { maxResendWait, maxUnconfirmedTime, minLongFreeze } from '../../model/longest-waits.ts'
 import type { Notification } from '../../model/notification.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
@@ -19,9 +19,6 @@ import { type GracePeriodOptions, StartupGracePeriod } from './startup-grace-per
 
 /** How much further restarts may extend a script's alert in total. A script may post once, and rely on the timeout. */
 const maxScriptDelay: Duration = 3 * minute
-
-/** A shorter freeze is no reboot, so Prometheus has kept its alerts, and they are only extended by its length. */
-const minLongFreeze: Duration = minute
 
 /** A restart counts as a downtime if a flush is late by more than this share of the time between two resends. */
 const toleratedLateness = 0.1

@@ -141,4 +141,17 @@ describe('the outbound heartbeat', () => {
     const { body } = await testbed.call({ method: 'GET', path: '/api/tocsin/v1/operation' })
     expect(JSON.parse(body).outboundHeartbeat?.problem).toEqual(problem)
   })
+
+  test('is sent at once after a freeze, while the flushes are held', async () => {
+    await using testbed = await openVirtualTestbed({ config: withHeartbeat })
+    const post = (alert: object) =>
+      testbed.call({ method: 'POST', path: '/api/v2/alerts', body: [{ labels: { alertname: 'A' }, ...alert }] })
+    await post({})
+    await testbed.until(40)
+    await post({ endsAt: new Date(testbed.start + 40_000).toISOString() })
+    testbed.suspend(400)
+    await testbed.until(455)
+    const times = testbed.received().map((request) => (request.at - testbed.start) / 1000)
+    expect(times.filter((time) => time > 40)).toEqual([440, 450])
+  })
 })

@@ -8,6 +8,7 @@ import {
   crashAndSetClock,
   defaultTimings,
   post,
+  receiver,
   resolved,
   restart,
   silence,
@@ -93,22 +94,81 @@ describe('a freeze', () => {
       .until('8m')
       .sends(first))
 
-  const stale = post({ ...rule('A'), endsAt: at('12:06') })
-  const frozen = fired.at('1m', suspend(600)).at('11m1s', stale).until('15m')
+  // This is how both a resend that has expired in the socket and a real end arrive.
+  const ended = post({ ...rule('A'), endsAt: at('12:06') })
+  const frozen = fired.at('1m', suspend(600)).at('11m1s', ended).until('15m')
+  const resolution = '11m10s /a all alerts resolved: -A'
 
-  test('resolves nothing for a resend that has expired in the socket', () =>
-    frozen.at('12m', post(rule('A'))).sends(first))
+  test('resolves nothing for an expired resend if a fresh one follows within ten seconds', () =>
+    frozen.at('11m9s', post(rule('A'))).sends(first))
 
-  test('resolves the alert of a job that has posted its end once, during the freeze', () =>
-    fired
-      .at('1m', suspend(600))
-      .at('11m1s', post({ ...rule('A'), endsAt: at('12:06'), generatorURL: 'http://jobs.example' }))
-      .until('15m')
-      .sends(first, '11m30s /a all alerts resolved: -A'))
+  test('resolves an alert whose end was posted meanwhile, ten seconds later', () => frozen.sends(first, resolution))
 
-  test('resolves an alert when its end is reported again', () =>
-    frozen.at('12m', stale).sends(first, '12m30s /a all alerts resolved: -A'))
+  test('does not hide the next outage of such an alert', () =>
+    frozen.at('11m40s', post(rule('A', '12:11'))).sends(first, resolution, '11m40s /a first notification: A'))
+
+  const lasting = post(alert('A', { endsAt: '+1d' }))
+  const ending = timeline(config({ route }))
+    .at('0s', lasting)
+    .at('40s', post(resolved('A')))
+    .until('10m')
+
+  test.each([
+    [59, '1m49s'],
+    [60, '2m'],
+  ])('of %i seconds lets the overdue flush happen at %s', (seconds, sentAt) =>
+    ending.at('50s', suspend(seconds)).sends(first, `${sentAt} /a all alerts resolved: -A`),
+  )
+
+  test('during the hold neither restarts nor extends it', () =>
+    ending.every('65s', { from: '50s', to: '10m' }, suspend(60)).sends(first, '2m55s /a all alerts resolved: -A'))
+
+  test('does not lose an alert that has fired meanwhile, and that ends within the hold', () =>
+    timeline(config({ route }))
+      .at('0s', suspend(120))
+      .at('2m1s', post(rule('A')))
+      .at('2m4s', post(resolved(rule('A'))))
+      .until('5m')
+      .sends('2m1s /a first notification: A', '3m1s /a all alerts resolved: -A'))
+
+  test('does not hold an alert that has waited for its flush, even if Tocsin runs only briefly', () =>
+    timeline(config({ route }))
+      .at('0s', lasting)
+      .at('40s', post(alert('B', { endsAt: '+1d' })))
+      .every('65s', { from: '50s', to: '5m' }, suspend(60))
+      .until('6m')
+      .sends(first, '1m50s /a new alerts added: A B'))
+
+  test('holds an escalation step, which is not paged for an alert that has ended meanwhile', async () => {
+    const escalating = config({
+      route: { ...route, escalate: [{ after: '5m', receiver: 'b' }] },
+      receivers: [webhook('b')],
+    })
+    const overdue = timeline(escalating).at('0s', lasting).at('1m', suspend(600)).until('12m')
+    await overdue.sends(first, '11m10s /b first notification: A')
+    await overdue.at('11m2s', post(resolved('A'))).sends(first, resolution)
+  })
+
+  test('holds no retry', () =>
+    timeline(config({ route }))
+      .at('0s', receiver('/a', { answers: 503 }), lasting)
+      .at('40s', receiver('/a', { answers: 200 }), suspend(120))
+      .until('3m')
+      .delivers('2m40s /a first notification: A'))
 })
+
+test('a step gets the resolution of an alert while the rest of its group is unconfirmed', () =>
+  timeline(config({ route: { ...route, escalate: [{ after: '1m', receiver: 'b' }] }, receivers: [webhook('b')] }))
+    .at('0s', post(rule('A')), post(rule('B')))
+    .at('2m', restart())
+    .at('7m', post(resolved(rule('B'))))
+    .until('10m')
+    .sends(
+      '30s /a first notification: A B',
+      '1m30s /b first notification: A B',
+      '7m30s /a some alerts resolved: A -B',
+      '7m30s /b some alerts resolved: A -B',
+    ))
 
 describe('with repeat_interval: 1y and without send_resolved', () => {
   const lasting = (name: string) => alert(name, { startsAt: 'now', endsAt: '+60d' })

@@ -285,13 +285,13 @@ export class Group {
 
   /**
    * Returns true if `task` has to wait for the start delay, the hold after a freeze or `GroupOwner.settling`, and runs
-   * it afterwards. A flush with a new alert is not held, because that alert might resolve before anyone is notified.
+   * it afterwards. A new group or alert is not held, because it might resolve before anyone is notified.
    */
   #postpone(task: (now: Instant) => void): boolean {
     const clock = this.#clock
     const heldUntil = this.#owner.heldUntil?.() ?? 0
     const isNew = (alert: Alert) => this.isUnprocessed(alert.labels.fingerprint) && !isResolvedAt(alert, clock.now())
-    const isHeld = clock.now() < heldUntil && !Iterator.from(this.#alerts).some(isNew)
+    const isHeld = clock.now() < heldUntil && this.#flushes > 0 && !Iterator.from(this.#alerts).some(isNew)
     const startAt = isHeld ? heldUntil : this.#owner.startAt()
     if (clock.now() < startAt) {
       this.#runAt(startAt, task)

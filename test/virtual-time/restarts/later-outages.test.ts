@@ -131,6 +131,14 @@ describe('a freeze', () => {
       .until('5m')
       .sends('2m1s /a first notification: A', '3m1s /a all alerts resolved: -A'))
 
+  test('does not hold a new alert whose first post has expired in the socket', () =>
+    timeline(config({ route }))
+      .at('0s', suspend(600))
+      .at('10m1s', post({ ...rule('A'), endsAt: at('12:04') }))
+      .at('10m2s', post(rule('A')))
+      .until('11m')
+      .sends('10m2s /a first notification: A'))
+
   test('does not hold an alert that has waited for its flush, even if Tocsin runs only briefly', () =>
     timeline(config({ route }))
       .at('0s', lasting)

@@ -98,6 +98,7 @@ function presentProgress(context: LiveContext, row: Row): Progress {
     return { state: 'suppressed', suppression, ...defined({ notifiedAt, sender }), ...next }
   if (progress.next !== undefined || progress.cause === 'left out') return progress
   if (group.hasEnded && state === 'waiting') return { state: 'nothing new', ...next }
+  if (state === 'waiting' && context.isWaiting && !next) return { ...progress, cause: 'unconfirmed' }
   if (group.hasEnded && isKnown && !sendResolved) return { ...progress, cause: 'no send_resolved' }
   return { ...progress, ...next, ...(isAcknowledged && isKnown && !group.hasEnded && { isAcknowledged }) }
 }

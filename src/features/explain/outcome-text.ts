@@ -48,6 +48,7 @@ const causes: Readonly<Record<NonNullable<Outcome['cause']>, string>> = {
   'failing now': t`it depends on when the receiver answers`,
   'rate limit': t`it depends on the rate limit`,
   returned: t`the receiver still has the alert as firing, from an earlier outage whose end was not sent`,
+  unconfirmed: t`for the alert to be resent`,
 }
 
 /**
@@ -67,7 +68,7 @@ export function outcomeCells(outcome: Outcome, file: string | undefined): Outcom
     cause === 'left out' && state === 'notified'
       ? t`a later message had no room for its resolution`
       : cause && causes[cause],
-    state === 'waiting' && outcome.next === undefined && t`for the next notification of its group`,
+    state === 'waiting' && outcome.next === undefined && !cause && t`for the next notification of its group`,
     error !== undefined && (state === 'failing' || cause === 'failed' ? error : t`the last attempt failed: ${error}`),
     notifiedAt !== undefined && (state !== 'notified' || outcome.at === undefined) && t`notified at ${notifiedAt}`,
     outcome.missing,
@@ -145,6 +146,6 @@ function silenceText({
   endsAt,
   schedule,
 }: NonNullable<WireSuppression['silences']>[number]): string {
-  const silence = t`${createdBy}: ${comment}, until ${endsAt}`
+  const silence = comment === '' ? t`${createdBy}, until ${endsAt}` : t`${createdBy}: ${comment}, until ${endsAt}`
   return schedule === undefined ? silence : t`${silence}, from the schedule ${schedule}`
 }

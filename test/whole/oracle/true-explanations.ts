@@ -163,6 +163,7 @@ class Judge {
     )
     if (row.cause === 'arrived ended' && hasMissedEpisode) return undefined
     if (row.cause === 'arrived ended' && this.#episode !== undefined && this.#lag === 0) return 'the alert had fired'
+    const isUnconfirmed = (view: View) => view.mayFire.has(alert) && !view.firing.has(alert)
     const isNegative = row.state === 'not notified' || (row.state === 'waiting' && row.notifiedAt === undefined)
     // A message does not say by which of several ways it has come.
     if (this.#evidence.hasSeveralWays(alert, row.receiver) && !this.#isOnlyWay(row)) return undefined
@@ -176,6 +177,8 @@ class Judge {
       )
     if (isNegative && this.#confirmed().some((each) => this.#messages(row).includes(each) && !isOfOtherRoute(each)))
       return `${row.receiver} was notified`
+    if (row.cause === 'unconfirmed')
+      return this.#views(this.#time - this.#lag, this.#time).some(isUnconfirmed) ? undefined : 'it was confirmed'
     const isUntried = row.cause === 'ended too soon' || (row.state === 'waiting' && row.next === undefined)
     if (!isUntried || row.fallbackFor !== undefined) return undefined
     // Exception 38: the flushes and attempts are in a history that is gone.
@@ -206,18 +209,11 @@ class Judge {
   #wasFlushed(row: Outcome): boolean {
     const { alert } = this.#asked
     const { from = 0 } = this.#episode ?? {}
-    // A route was muted until 12:30, and the alert has been unconfirmed since 12:24. It waits, and nothing is due.
-    const isUnconfirmed = this.#views(this.#time, this.#time).every(
-      (view) => view.mayFire.has(alert) && !view.firing.has(alert),
-    )
-    const awaitsResend = isUnconfirmed && row.state === 'waiting' && this.#asked.answer.summary.includes('unconfirmed')
     const isIn = (view: View) =>
       view.isActive &&
       view.firing.has(alert) &&
       (!row.integration || !!integrationOf(view.setup, endpointOf(row))) &&
-      routesOf(view.setup, alert).some(
-        (route) => route.receiver === row.receiver && !(awaitsResend && isSuppressedOn(view, alert, route)),
-      )
+      routesOf(view.setup, alert).some(({ receiver }) => receiver === row.receiver)
     const isHeldUp = this.#messages(row).some(
       (each) => each.answer !== 200 && each.at > from - retryInterval - longestBackoff && each.at <= this.#time,
     )

@@ -55,11 +55,12 @@ export interface ViewAlerts {
 export function createServices(root: URL): Services {
   const clock = new PageClock()
   const connection = new Connection(clock)
-  const client: ApiClient = new ApiClient(
+  const client: ApiClient = new ApiClient({
     root,
-    (outcome) => connection.requestEnded(outcome),
-    () => currentCsrfToken(client, queries),
-  )
+    clock,
+    onOutcome: (outcome) => connection.requestEnded(outcome),
+    csrfToken: () => currentCsrfToken(client, queries),
+  })
   const queries = new QueryClient({
     defaultOptions: {
       // LiveUpdates decides when to refetch data. Until then the page keeps the old data, even while the server is

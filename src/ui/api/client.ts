@@ -4,6 +4,8 @@
 import { t } from '@lingui/core/macro'
 import { authorHeader } from '../../model/author-header.ts'
 import { maxMisdirectedAttempts, misdirectedStatus } from '../../model/misdirected-requests.ts'
+import { type Duration, minute, second } from '../../model/time/instant.ts'
+import type { PageClock } from '../page-clock.ts'
 
 /**
  * - `unreachable`: the server did not respond, or a gateway responded in its place with an error.
@@ -25,6 +27,18 @@ export class ApiError extends Error {
   }
 }
 
+/** The error of a request that `ApiClient.readLive` has given up. */
+export class TimeoutError extends ApiError {
+  constructor() {
+    super('unreachable', 0, t`The server is not reachable.`)
+  }
+}
+
+const maxWaitForHeaders: Duration = 20 * second
+
+/** A large body may take any time, as long as some of it keeps arriving. */
+const maxPauseInBody: Duration = minute
+
 /** Whether a request has failed because it did not reach the instance whose history it is about. */
 export function isMisdirected(error: unknown): boolean {
   return error instanceof ApiError && error.status === misdirectedStatus
@@ -44,22 +58,31 @@ export interface RequestOptions {
    */
   readonly onLine?: (line: string) => void
   readonly signal?: AbortSignal
+  /** Called when the headers have arrived, and for each part of the body. */
+  readonly onProgress?: () => void
 }
 
 export type RequestOutcome = ApiErrorKind | 'succeeded'
 
+interface ApiClientOptions {
+  /** The URL of the folder that contains the page. */
+  readonly root: URL
+  readonly clock: PageClock
+  /** Called after each request that its caller has not aborted. */
+  readonly onOutcome: (outcome: RequestOutcome) => void
+  /** Returns the token that requests of a session need to change something. */
+  readonly csrfToken: () => Promise<string | undefined>
+}
+
 export class ApiClient {
   readonly #root: URL
+  readonly #clock: PageClock
   readonly #csrfToken: () => Promise<string | undefined>
   readonly #onOutcome: (outcome: RequestOutcome) => void
 
-  /**
-   * @param root URL of the folder that contains the page
-   * @param onOutcome called after each request that was not aborted
-   * @param csrfToken returns the token that requests of a session need to change something
-   */
-  constructor(root: URL, onOutcome: (outcome: RequestOutcome) => void, csrfToken: () => Promise<string | undefined>) {
+  constructor({ root, clock, onOutcome, csrfToken }: ApiClientOptions) {
     this.#root = root
+    this.#clock = clock
     this.#csrfToken = csrfToken
     this.#onOutcome = onOutcome
   }
@@ -85,7 +108,31 @@ export class ApiClient {
     }
   }
 
-  async #request<T>(path: string, { method = 'GET', body, yaml, author, onLine, signal }: RequestOptions): Promise<T> {
+  /**
+   * Like `request`, for a query that `LiveUpdates` refetches. Gives up if the request hangs, as behind a dead tunnel,
+   * because all further updates wait for it.
+   * @throws ApiError
+   */
+  async readLive<T>(path: string, signal?: AbortSignal): Promise<T> {
+    const timeout = new AbortController()
+    const abortAfter = (delay: Duration) => this.#clock.after(delay, () => timeout.abort(new TimeoutError()))
+    let cancel = abortAfter(maxWaitForHeaders)
+    const onProgress = (): void => {
+      cancel()
+      cancel = abortAfter(maxPauseInBody)
+    }
+    try {
+      return await this.request<T>(path, {
+        signal: AbortSignal.any([timeout.signal, signal ?? timeout.signal]),
+        onProgress,
+      })
+    } finally {
+      cancel()
+    }
+  }
+
+  async #request<T>(path: string, options: RequestOptions): Promise<T> {
+    const { method = 'GET', body, yaml, author, signal } = options
     const content = body === undefined ? yaml : JSON.stringify(body)
     const type = body === undefined ? 'application/yaml' : 'application/json'
     const csrfToken = method === 'GET' ? undefined : await this.#csrfToken()
@@ -101,7 +148,7 @@ export class ApiClient {
       ...(content === undefined ? {} : { body: content }),
       ...(signal === undefined ? {} : { signal }),
     })
-    const text = await this.#readText(response, signal, onLine)
+    const text = await this.#readText(response, options)
     // A proxy that requires a login responds with its login page, or redirects the request to that page.
     const isPage = response.headers.get('content-type')?.startsWith('text/html') ?? false
     if (response.status === 401 || (response.ok && (isPage || response.redirected))) {
@@ -122,23 +169,31 @@ export class ApiClient {
       if (response.status !== misdirectedStatus || attempt === maxMisdirectedAttempts) return response
       await response.body?.cancel()
       return this.#fetch(path, init, attempt + 1)
-    } catch (error) {
-      throw toApiError(error, init.signal)
+    } catch {
+      throw toApiError(init.signal)
     }
   }
 
-  async #readText(
-    response: Response,
-    signal: AbortSignal | undefined,
-    onLine: RequestOptions['onLine'],
-  ): Promise<string> {
+  async #readText(response: Response, { signal, onLine, onProgress }: RequestOptions): Promise<string> {
     try {
-      const hasLines = onLine !== undefined && response.headers.get('content-type') === 'application/jsonl'
-      return await (hasLines ? readLines(response, onLine) : response.text())
-    } catch (error) {
-      throw toApiError(error, signal)
+      if (onLine !== undefined && response.headers.get('content-type') === 'application/jsonl')
+        return await readLines(response, onLine)
+      return await (onProgress === undefined ? response.text() : readWithProgress(response, onProgress))
+    } catch {
+      throw toApiError(signal)
     }
   }
+}
+
+async function readWithProgress({ body }: Response, onProgress: () => void): Promise<string> {
+  onProgress()
+  const reader = body?.pipeThrough(new TextDecoderStream()).getReader()
+  let text = ''
+  for (let part = await reader?.read(); part?.value !== undefined; part = await reader?.read()) {
+    text += part.value
+    onProgress()
+  }
+  return text
 }
 
 /** Returns the last complete line. */
@@ -154,9 +209,9 @@ async function readLines({ body }: Response, onLine: (line: string) => void): Pr
   return last
 }
 
-/** Converts a network error to an ApiError. Returns the error of an aborted request unchanged. */
-function toApiError(error: unknown, signal: AbortSignal | null | undefined): unknown {
-  return signal?.aborted ? error : new ApiError('unreachable', 0, t`The server is not reachable.`)
+/** Returns the error for a request that has failed in the network, or the reason for which it was aborted. */
+function toApiError(signal: AbortSignal | null | undefined): unknown {
+  return signal?.aborted ? signal.reason : new ApiError('unreachable', 0, t`The server is not reachable.`)
 }
 
 function isJson(response: Response): boolean {

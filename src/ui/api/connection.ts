@@ -15,6 +15,8 @@ export interface ConnectionState {
 export class Connection {
   readonly state = new Observable<ConnectionState>({ mode: 'connecting', problem: undefined })
   readonly #clock: PageClock
+  #hasHungQuery = false
+  #lastOutcome: RequestOutcome = 'succeeded'
 
   constructor(clock: PageClock) {
     this.#clock = clock
@@ -22,10 +24,18 @@ export class Connection {
 
   /** Updates the state after each request, according to its outcome. */
   requestEnded(outcome: RequestOutcome): void {
+    this.#lastOutcome = outcome
     const { problem } = this.state.value
-    if (outcome === 'succeeded' || outcome === 'refused') this.#update({ problem: undefined })
-    else if (problem?.kind !== outcome)
-      this.#update({ problem: { since: problem?.since ?? this.#clock.now(), kind: outcome } })
+    const isAnswered = outcome === 'succeeded' || outcome === 'refused'
+    const kind = isAnswered ? 'unreachable' : outcome
+    if (isAnswered && !this.#hasHungQuery) this.#update({ problem: undefined })
+    else if (problem?.kind !== kind) this.#update({ problem: { since: problem?.since ?? this.#clock.now(), kind } })
+  }
+
+  /** While a query keeps timing out, the page stays offline, even if other requests succeed. */
+  setHungQuery(hasHungQuery: boolean): void {
+    this.#hasHungQuery = hasHungQuery
+    this.requestEnded(this.#lastOutcome)
   }
 
   setMode(mode: ConnectionState['mode']): void {

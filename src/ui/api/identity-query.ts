@@ -9,7 +9,7 @@ import type { QueryName } from './query-names.ts'
 export function identityQuery(client: ApiClient) {
   return {
     queryKey: ['identity' satisfies QueryName],
-    queryFn: () => client.request<WireIdentity>('api/tocsin/v1/identity'),
+    queryFn: () => client.readLive<WireIdentity>('api/tocsin/v1/identity'),
   }
 }
 

@@ -2,11 +2,11 @@
 // the affected queries. It also refetches all queries at intervals. It refetches nothing while the user edits a
 // silence.
 
-import type { QueryClient } from '@tanstack/react-query'
+import type { Query, QueryClient } from '@tanstack/react-query'
 import type { WireChange, WireGroups } from '../../api/tocsin/schema.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import type { PageClock } from '../page-clock.ts'
-import type { ApiClient } from './client.ts'
+import { type ApiClient, TimeoutError } from './client.ts'
 import type { Connection } from './connection.ts'
 import { type QueryName, queryNames } from './query-names.ts'
 
@@ -85,6 +85,7 @@ export class LiveUpdates {
    */
   pause(): () => void {
     this.#pauses++
+    this.#connection.setHungQuery(false)
     let isResumed = false
     return () => {
       if (isResumed) return
@@ -183,7 +184,10 @@ export class LiveUpdates {
     const isBehind = this.#hasOldGroups()
     if (isBehind) this.#outdated.add('groups')
     const isStorm = isBehind && this.#queries.getQueryData<WireGroups>(['groups'])?.window !== undefined
-    const duration = this.#clock.elapsed() - start
+    const hung = queryNames.filter((name) => this.#shown(name).some(({ state }) => state.error instanceof TimeoutError))
+    for (const name of hung) this.#outdated.add(name)
+    this.#connection.setHungQuery(hung.length > 0 && this.#pauses === 0)
+    const duration = hung.length > 0 ? 0 : this.#clock.elapsed() - start
     this.#clock.after(Math.max(isStorm ? stormPause : minPause, duration), () => {
       this.#isRefreshing = false
       void this.#refresh()
@@ -191,8 +195,13 @@ export class LiveUpdates {
   }
 
   #hasOldGroups(): boolean {
-    const shown = this.#queries.getQueryCache().findAll({ queryKey: ['groups' satisfies QueryName], type: 'active' })
-    return shown.some(({ state }) => isBefore((state.data as WireGroups | undefined)?.cursor, this.#lastChange))
+    return this.#shown('groups').some(({ state }) =>
+      isBefore((state.data as WireGroups | undefined)?.cursor, this.#lastChange),
+    )
+  }
+
+  #shown(name: QueryName): readonly Query[] {
+    return this.#queries.getQueryCache().findAll({ queryKey: [name], type: 'active' })
   }
 
   #startPolling(): () => void {

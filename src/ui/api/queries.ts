@@ -141,7 +141,7 @@ function groupsQuery(
     // Each change of the filter makes another query, so the page cannot keep all of them.
     ...(queryKey.length > 0 && { gcTime: minute }),
     queryFn: async ({ signal }) => {
-      const groups = await client.request<WireGroups>(`api/tocsin/v1/groups?${parameters}`, { signal })
+      const groups = await client.readLive<WireGroups>(`api/tocsin/v1/groups?${parameters}`, signal)
       clock.synchronize(Date.parse(groups.now))
       return { ...groups, parameters }
     },
@@ -156,7 +156,7 @@ export function useExplanation(fingerprint: string) {
   return useQuery({
     queryKey: ['explanations' satisfies QueryName, fingerprint],
     queryFn: ({ signal }) =>
-      client.request<WireExplanation>(`api/tocsin/v1/explain?fingerprint=${fingerprint}`, { signal }),
+      client.readLive<WireExplanation>(`api/tocsin/v1/explain?fingerprint=${fingerprint}`, signal),
   })
 }
 
@@ -168,7 +168,7 @@ export function useHypotheticalExplanation(labels: LabelSet) {
   const query = new URLSearchParams({ labels: formatMatchers(matchers) })
   return useQuery({
     queryKey: ['explanations' satisfies QueryName, String(query)],
-    queryFn: ({ signal }) => client.request<WireExplanation>(`api/tocsin/v1/explain?${query}`, { signal }),
+    queryFn: ({ signal }) => client.readLive<WireExplanation>(`api/tocsin/v1/explain?${query}`, signal),
   })
 }
 
@@ -239,7 +239,7 @@ export function useHeartbeats() {
 
 function useResource<T>(name: QueryName, path: string, refetchInterval: Duration | false = false) {
   const { client } = useServices()
-  return useQuery({ queryKey: [name], queryFn: ({ signal }) => client.request<T>(path, { signal }), refetchInterval })
+  return useQuery({ queryKey: [name], queryFn: ({ signal }) => client.readLive<T>(path, signal), refetchInterval })
 }
 
 const silencePollInterval: Duration = 3 * second

@@ -74,7 +74,7 @@ function useScheduleResource<T>(path: string) {
   const { client } = useServices()
   return useQuery({
     queryKey: ['schedules' satisfies QueryName, path],
-    queryFn: ({ signal }) => client.request<T>(path, { signal }),
+    queryFn: ({ signal }) => client.readLive<T>(path, signal),
     // No event says that an occurrence has begun or ended.
     refetchInterval: minute,
     // The form must not begin with an outdated schedule.

@@ -27,16 +27,16 @@ export function AcknowledgePage() {
   const { data, error } = useQuery({
     queryKey: ['linked-group' satisfies QueryName, id],
     queryFn: ({ signal }) =>
-      client.request<WireLinkedGroup>(`api/tocsin/v1/escalations/group?${new URLSearchParams({ id })}`, { signal }),
+      client.readLive<WireLinkedGroup>(`api/tocsin/v1/escalations/group?${new URLSearchParams({ id })}`, signal),
     // The live stream does not report that an acknowledgement has reached its end.
     refetchInterval: ({ state }) => state.data?.alerts.some((each) => each.acknowledgedUntil) === true && minute / 4,
   })
   const { data: resolved = [] } = useQuery({
     queryKey: ['linked-group' satisfies QueryName, id, 'resolved'],
     queryFn: ({ signal }) =>
-      client.request<readonly WireResolvedAlert[]>(
+      client.readLive<readonly WireResolvedAlert[]>(
         `api/tocsin/v1/escalations/resolved?${new URLSearchParams({ id })}`,
-        { signal },
+        signal,
       ),
   })
   return (

@@ -50,6 +50,6 @@ function useRotaResource<T>(path: string) {
   const { client } = useServices()
   return useQuery({
     queryKey: ['rotas' satisfies QueryName, path],
-    queryFn: ({ signal }) => client.request<T>(path, { signal }),
+    queryFn: ({ signal }) => client.readLive<T>(path, signal),
   })
 }

@@ -24,7 +24,7 @@ export function useEscalations(): ReadonlyMap<string, WireEscalation> | undefine
   const { client } = useServices()
   return useQuery({
     queryKey: ['escalations' satisfies QueryName],
-    queryFn: ({ signal }) => client.request<readonly WireEscalation[]>('api/tocsin/v1/escalations', { signal }),
+    queryFn: ({ signal }) => client.readLive<readonly WireEscalation[]>('api/tocsin/v1/escalations', signal),
     select: byFingerprint,
   }).data
 }

@@ -20,7 +20,7 @@ export function useAcknowledgements(): ReadonlyMap<string, WireAcknowledgement> 
   const { client } = useServices()
   return useQuery({
     queryKey: ['acknowledgements' satisfies QueryName],
-    queryFn: ({ signal }) => client.request<readonly WireAcknowledgement[]>(path, { signal }),
+    queryFn: ({ signal }) => client.readLive<readonly WireAcknowledgement[]>(path, signal),
     select: byFingerprint,
     // The live stream does not report that an acknowledgement has reached its end.
     refetchInterval: ({ state }) => state.data?.some(({ endsAt }) => endsAt !== undefined) === true && minute / 4,

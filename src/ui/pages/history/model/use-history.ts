@@ -55,8 +55,8 @@ export function useHistory(view: HistoryView, isFollowing: boolean): History {
     queryFn: async ({ signal }) => {
       // The list stays with one instance for as long as that can be reached.
       const instanceOf = queries.getQueryData<HistoryPages>(['history', key])?.pages[0]?.entries[0]?.id
-      const page = await requestPage(services, view, { instanceOf, signal }).catch((error) =>
-        isMisdirected(error) ? requestPage(services, view, { signal }) : Promise.reject(error),
+      const page = await requestPage(services, view, { instanceOf, isLive: true, signal }).catch((error) =>
+        isMisdirected(error) ? requestPage(services, view, { isLive: true, signal }) : Promise.reject(error),
       )
       queries.setQueryData<HistoryPages>(['history', key], (known) => withLatest(known, page))
       return null // the result is in the other query
@@ -103,17 +103,20 @@ interface PageOptions {
   /** The id of an entry, whose instance has to answer. */
   readonly instanceOf?: number | undefined
   readonly limit?: number
+  /** Whether `LiveUpdates` waits for the page. */
+  readonly isLive?: boolean
   readonly signal: AbortSignal
 }
 
 function requestPage(
   { client, clock }: Pick<Services, 'client' | 'clock'>,
   view: HistoryView,
-  { cursor, instanceOf, limit, signal }: PageOptions,
+  { cursor, instanceOf, limit, isLive, signal }: PageOptions,
 ): Promise<WireHistory> {
   const parameters = historyParameters(view, clock.now())
   if (cursor !== undefined) parameters.set('cursor', cursor)
   if (instanceOf !== undefined) parameters.set('instance_of', String(instanceOf))
   if (limit !== undefined) parameters.set('limit', String(limit))
-  return client.request<WireHistory>(`api/tocsin/v1/history?${parameters}`, { signal })
+  const path = `api/tocsin/v1/history?${parameters}`
+  return isLive ? client.readLive(path, signal) : client.request(path, { signal })
 }

@@ -98,3 +98,29 @@ test('Cancel stays one word beside a long submit button', async () => {
   await page.locator('[type=submit]').evaluate((button) => button.append(' from tomorrow until next Monday'))
   expect((await boxOf(page.getByRole('button', { name: 'Cancel' }))).height).toBe(32)
 })
+
+test('on a phone, the text of a row has two lines, and an alert without a severity has no badge', async () => {
+  const summary = 'The load per core has been above 2 for 15 minutes, and is at'
+  await fixture.fire(
+    ...[{ severity: 'warning' }, {}].map((labels, index) => ({
+      labels: { alertname: 'HighLoad', instance: `web-${index}`, ...labels },
+      annotations: { summary: `${summary} ${index}.72` },
+    })),
+  )
+  await using opened = await fixture.open('/alerts?filter={alertname=~"HighLoad|QueueFull"}', {
+    viewport: { width: 390, height: 800 },
+  })
+  const text = opened.page.getByText(`${summary} 1.72`)
+  expect(await boxOf(text)).toMatchObject({ height: 40 })
+  expect(await text.evaluate((each) => each.scrollHeight + each.scrollWidth - each.clientWidth)).toBe(40)
+  expect(await opened.page.locator('main span[data-severity]:empty').count()).toBe(0)
+})
+
+test('the history has the summary of an alert that has fired, and its places last', async () => {
+  await fixture.fire({
+    labels: { alertname: 'Restarting', pod: 'cart-1', cluster: 'eu', team: 'shop' },
+    annotations: { summary: 'The pod keeps restarting' },
+  })
+  await using opened = await fixture.open('/history?show=alerts&filter={alertname="Restarting"}')
+  await opened.page.getByText(/^The pod keeps restarting · team=shop · (cluster=)?eu$/).waitFor()
+})

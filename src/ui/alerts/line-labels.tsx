@@ -49,7 +49,7 @@ export function TextAndTags(props: LineLabelsProps & { readonly text: string; re
   const first = labels.filter(({ name }) => text !== '' && needed.includes(name))
   return (
     <>
-      <span className={classes.lead} hidden={text === ''}>
+      <span className={classes.lead} hidden={text === ''} data-lead>
         <span title={text}>{text}</span>
         <LabelTags labels={first} styles={styles} />
       </span>

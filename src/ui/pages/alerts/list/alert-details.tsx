@@ -132,7 +132,7 @@ function permalinkOf(alert: WireAlert): string {
   return new URL(`#/alerts${formatUrlSearch(alertSearch(alert))}`, location.href).href
 }
 
-/** The explanation below has the creator, the comment and the end. */
+/** The explanation below has the creator and the end. */
 function SilencedBy({ id }: { readonly id: string }) {
   const { data } = useSilences()
   const silence = data?.find((silence) => silence.id === id)
@@ -141,7 +141,7 @@ function SilencedBy({ id }: { readonly id: string }) {
       <Trans>
         <StateBadge state="silenced" /> by{' '}
         <Link to="/silences/$silenceId" params={{ silenceId: id }}>
-          {silence?.matchers.map(wireMatcherText).join(', ') ?? id}
+          {silence?.comment.trim() || (silence?.matchers.map(wireMatcherText).join(', ') ?? id)}
         </Link>
       </Trans>
     </p>

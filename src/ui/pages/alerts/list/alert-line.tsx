@@ -134,7 +134,7 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
           )}
           {name === '' && object.length === 0 && <span className="quiet">{t`Details`}</span>}
           <LineLabels labels={object} styles={styles} hasColumns={columns.length > 0} />
-          {!isLone && severity !== group.worst && (
+          {!isLone && severity !== group.worst && severityText(labels) !== '' && (
             <span className={card.pill} data-severity={severity}>
               {severityText(labels)}
             </span>

@@ -104,7 +104,8 @@ export const GroupHeader = memo(function GroupHeader(props: GroupHeaderProps) {
           </h2>
           {severities.map(
             (severity) =>
-              group.counts[severity] > 0 && (
+              group.counts[severity] > 0 &&
+              (!lone || severityText(lone.labels) !== '') && (
                 <span key={severity} data-severity={severity} className={card.pill}>
                   {lone
                     ? severityText(lone.labels)

@@ -5,9 +5,10 @@ import type { WireOutcome } from '../../../../features/explain/schema.ts'
 
 /** The integrations of a receiver have rows of their own only if they have fared differently. */
 export function outcomeRows(
-  outcomes: readonly WireOutcome[],
+  explained: readonly WireOutcome[],
   file: string | undefined,
 ): readonly (OutcomeCells & { readonly outcome: WireOutcome })[] {
+  const outcomes = explained.map(withoutComments)
   const ofReceiver = ({ integration: _, ...outcome }: WireOutcome): OutcomeCells => outcomeCells(outcome, file)
   const said = new Set<string>()
   return [...Map.groupBy(outcomes, (outcome) => `${outcome.routeId} ${ofReceiver(outcome).target}`).values()]
@@ -22,4 +23,11 @@ export function outcomeRows(
       for (const text of details) said.add(text)
       return { ...row, details }
     })
+}
+
+/** The link to a silence, above the rows, has its comment. */
+function withoutComments(outcome: WireOutcome): WireOutcome {
+  const { suppression } = outcome
+  const silences = suppression?.silences?.map((silence) => ({ ...silence, comment: '' }))
+  return suppression && silences ? { ...outcome, suppression: { ...suppression, silences } } : outcome
 }

@@ -5,10 +5,11 @@ import { causeText, historyText, reasonText } from '../../../../features/history
 import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { pathOfKey } from '../../../../model/delivery-path.ts'
 import { targetLabel } from '../../../../model/integration-name.ts'
+import { placeNames } from '../../../../model/labels/naming-labels.ts'
 import { compareAlerts, type LineLabel } from '../../../alerts/alert-comparison.ts'
 import { formatDuration } from '../../../components/time/format-time.ts'
 import { matchersOf, parseChips } from '../../../filter/chip.ts'
-import { labelOf } from '../../../filter/labels.ts'
+import { labelOf, summaryOf } from '../../../filter/labels.ts'
 import { alertCountText } from '../../../i18n/terms.ts'
 import { lineMatchers } from '../../../silences/line-matchers.ts'
 
@@ -38,7 +39,10 @@ export function eventLine(entry: WireHistoryEntry): Readonly<Record<'event' | 'n
     entry.alertCount > 1 && alertCountText(entry.alertCount),
     [...new Set(objects.map(worded))].join(', '),
   ]
-  const details = [...detailsOf(entry), entry.alertCount === 1 && worded(tags)]
+  // A line is cut at its end, and most lines have the same places.
+  const isPlace = ({ name }: LineLabel): number => Number(placeNames.includes(name))
+  const placesLast = tags.toSorted((one, other) => isPlace(one) - isPlace(other))
+  const details = [...detailsOf(entry), entry.alertCount === 1 && worded(placesLast)]
   return { event, name, object: object.filter(Boolean).join(': '), detail: details.filter(Boolean).join(' · ') }
 }
 
@@ -62,7 +66,7 @@ function subjectOf({ alerts, annotations = {}, matchers, groupKey = '' }: WireHi
 function detailsOf(entry: WireHistoryEntry): readonly (string | undefined)[] {
   const { kind, receiver = '', reason = '', error, startsAt = '', endsAt = '', by = [], byNames = by } = entry
   const duration = formatDuration(Date.parse(endsAt) - Date.parse(startsAt))
-  if (kind === 'alert firing') return [entry.alerts[0]?.labels.severity]
+  if (kind === 'alert firing') return [entry.alerts[0]?.labels.severity, summaryOf(entry.annotations ?? {})]
   if (kind === 'alert resolved' && startsAt && !entry.hasArrivedEnded) return [t`after ${duration}`]
   if ((kind === 'silence created' && !entry.replaces) || kind === 'alert acknowledged')
     return [endsAt && t`until ${endsAt}`, [entry.createdBy, entry.comment].filter(Boolean).join(': ')]

@@ -13,7 +13,8 @@ export const placeNames: readonly string[] = 'namespace cluster zone site datace
 /** Labels that say little without the host, even if a text names them. */
 const partNames: readonly string[] = 'container mountpoint device volume job state status phase reason'.split(' ')
 
-const machineNames: readonly string[] = ['host', 'hostname', 'node', 'instance', 'server']
+/** Labels that name a host. */
+export const machineNames: readonly string[] = ['host', 'hostname', 'node', 'instance', 'server']
 const diskNames: readonly string[] = ['mountpoint', 'device', 'volume']
 const regionNames: readonly string[] = ['zone', 'site', 'datacenter', 'dc', 'region']
 

@@ -33,7 +33,7 @@ test.each([
   ['node="web-1:9100"', 'node="web-1"'],
   ['host="web-1"', 'node="web-1"'],
   ['alertname="db-1"', 'instance="db-1:9100"'],
-  ['instance="db-9"', 'instance=~"db-9:.*"'],
+  ['instance="db-9"', 'instance=~"db-9([.:].+)?"'],
   ['instance="db-1:9100"', undefined],
   ['instance="db-3:9100"', undefined],
   ['node="web-2"', undefined],

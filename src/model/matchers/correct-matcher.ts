@@ -2,8 +2,9 @@
 
 import { quoteMeta } from '../../formats/go/text/quote-meta.ts'
 import { nearestName } from '../nearest-name.ts'
+import { hasPatterns, hostListMatcher, hostsFor, readHostList, splitValues } from './host-list.ts'
 import { Matcher } from './matcher.ts'
-import { matcherForValues, quoteRegexp, tryMatcher } from './matcher-sets.ts'
+import { matcherForValues, tryMatcher } from './matcher-sets.ts'
 
 /** The values of each label that alerts have or had. */
 export type KnownLabels = ReadonlyMap<string, readonly string[]>
@@ -75,7 +76,7 @@ function correctWhole(matcher: Matcher, known: KnownLabels): Matcher | undefined
   const renamed = matching(tryMatcher(type, name, value))
   if (renamed !== undefined || type.startsWith('!')) return renamed
   // A host with an optional port, or a subnet, is complete. It only has no alerts yet.
-  if (type === '=~' && /\)\?$|\\\.\.\*/.test(value)) return undefined
+  if (type === '=~' && (/\)\?$|\\\.\.\*/.test(value) || hasPatterns(readHostList(matcher) ?? []))) return undefined
   const pattern = (source: string) => matching(tryMatcher('=~', name, source))
   const near = nearValues(value, values)
   const whole = value.includes('|') ? `(${value})` : value
@@ -86,7 +87,7 @@ function correctWhole(matcher: Matcher, known: KnownLabels): Matcher | undefined
     (type === '=' && near.length > 0 && near.length <= maxListedValues
       ? matcherForValues('=', name, new Set(near))
       : undefined) ??
-    (type === '=' && near.length === 0 ? (inOtherLabel(matcher, known) ?? withPort(matcher, values)) : undefined) ??
+    (type === '=' && near.length === 0 ? (inOtherLabel(matcher, known) ?? onAnyPort(matcher, values)) : undefined) ??
     (type === '=' && /\d$/.test(value) && near.length === 0
       ? undefined
       : (pattern(`${whole}:.*`) ?? pattern(whole + rest) ?? pattern(`.*${whole}${rest}`)))
@@ -105,10 +106,11 @@ function inOtherLabel({ name: typed, value }: Matcher, known: KnownLabels): Matc
 }
 
 /** If all known values of a label have a port, that of a new host will have one too. */
-function withPort({ name, value }: Matcher, values: readonly string[]): Matcher | undefined {
+function onAnyPort({ name, value }: Matcher, values: readonly string[]): Matcher | undefined {
   const hasPort = (text: string): boolean => /:\d+$/.test(text)
   const isMissing = values.length > 0 && values.every(hasPort) && !hasPort(value)
-  return isMissing ? new Matcher('=~', name, `${quoteRegexp(value)}:.*`) : undefined
+  const hosts = isMissing ? hostsFor(splitValues(value), values) : []
+  return hasPatterns(hosts) ? hostListMatcher(name, hosts) : undefined
 }
 
 function goesOn(long: string, short: string): boolean {

@@ -3,10 +3,11 @@
 import { t } from '@lingui/core/macro'
 import { errorMessage } from '../../model/error-message.ts'
 import { byImportance } from '../../model/labels/distinguishing-labels.ts'
+import { machineNames } from '../../model/labels/naming-labels.ts'
 import { wildcardMatcher } from '../../model/matchers/correct-matcher.ts'
+import { hasPatterns, hostListMatcher, readHostList, splitValues } from '../../model/matchers/host-list.ts'
 import { formatMatchers, Matcher } from '../../model/matchers/matcher.ts'
 import { MatcherSyntaxError, parseMatcher, parseMatchers } from '../../model/matchers/matcher-parser.ts'
-import { matcherForValues } from '../../model/matchers/matcher-sets.ts'
 import { readTypedMatchers, withoutBackticks } from '../../model/matchers/typed-matchers.ts'
 import type { LabelVocabulary } from './vocabulary.ts'
 
@@ -72,8 +73,16 @@ export function parseTyped(typed: string, vocabulary: LabelVocabulary): readonly
  * Like `parseTyped`, for a silence. An unknown word becomes the name of an alert only if it is written like `DiskFull`.
  * A silence for `alertname="db-7"` would look right, and match nothing. And `db-1` is ambiguous if a ping has that
  * instance, but an exporter has `db-1:9100`.
+ * @param present the other chips. If they list hosts as `instance`, a further host must not become a `node`
  */
-export function parseTypedStrictly(typed: string, vocabulary: LabelVocabulary): readonly Chip[] {
+export function parseTypedStrictly(
+  typed: string,
+  vocabulary: LabelVocabulary,
+  present: readonly Chip[] = [],
+): readonly Chip[] {
+  const withoutLabel = (text: string): Chip => ({ text, error: t`The label is missing.`, position: undefined })
+  if (isListOfWords(typed, vocabulary)) return [withoutLabel(splitValues(typed).join(', '))]
+  const withHosts = matchersOf(present).filter((matcher) => hasPatterns(readHostList(matcher) ?? []))
   return parseTyped(typed, vocabulary).map((chip) => {
     if (chip.matcher?.type !== '=') return chip
     const { name, value } = chip.matcher
@@ -81,9 +90,23 @@ export function parseTypedStrictly(typed: string, vocabulary: LabelVocabulary): 
     const isUnclear =
       name === 'alertname'
         ? !/alertname|\{/.test(typed) && !known.has(value) && !/^[A-Z](?=.*[a-z])(?=.*[A-Z])[A-Za-z]+$/.test(value)
-        : value === typed.trim() && known.keys().some((other) => other.startsWith(`${value}:`))
-    return isUnclear ? { text: value, error: t`The label is missing.`, position: undefined } : chip
+        : value === typed.trim() &&
+          (known.keys().some((other) => other.startsWith(`${value}:`)) ||
+            (machineNames.includes(name) && withHosts.length > 0))
+    return isUnclear ? withoutLabel(value) : chip
   })
+}
+
+/** Whether a text is a list such as `db-7, db-8`, and neither matchers, nor labels, nor a single known value. */
+export function isListOfWords(typed: string, vocabulary: LabelVocabulary): boolean {
+  const text = typed.trim()
+  if (!/[,，\n]/.test(text) || /[=~{`]|: |^\[(?:FIRING|RESOLVED)|^map\[/.test(text)) return false
+  return splitValues(text).length > 0 && !vocabulary.names().some((name) => vocabulary.counts(name.text).has(text))
+}
+
+/** Whether a chip has only values, so that a form has to ask for their label. */
+export function lacksLabel({ text, matcher }: Chip, vocabulary: LabelVocabulary): boolean {
+  return matcher === undefined && !/[=~{]/.test(text) && vocabulary.counts(text).size === 0
 }
 
 /** Whether typed text is neither matchers, nor labels as programs print them, nor the name of an alert. */
@@ -116,15 +139,29 @@ export function addChip(chips: readonly Chip[], added: Chip): readonly Chip[] {
   return chips.some(({ text }) => text === added.text) ? chips : [...chips, added]
 }
 
-/** Like `addChip`. No alert has two values of one label, so a further value joins the chip that has the others. */
+/**
+ * Like `addChip`. No alert has two values of one label, so a further value joins the chip that lists the others. A
+ * value that this chip matches already narrows it.
+ */
 export function addValue(chips: readonly Chip[], added: Chip): readonly Chip[] {
-  const { name = '', onlyValues: values = [] } = added.matcher ?? {}
-  const sibling = chips.find(
-    ({ matcher }) => matcher?.name === name && matcher.onlyValues?.every((value) => !values.includes(value)),
-  )
-  if (values.length === 0 || sibling === undefined) return addChip(chips, added)
-  const joined = chipOf(matcherForValues('=', name, new Set([...(sibling.matcher?.onlyValues ?? []), ...values])))
-  return chips.map((chip) => (chip === sibling ? joined : chip))
+  const values = added.matcher?.onlyValues
+  const isFurther = (list: Matcher): boolean => values?.every((value) => !list.matches(value)) === true
+  return joinList(chips, added, isFurther)
+}
+
+/** Like `addChip`, but a list of values or hosts joins a chip that has such a list for the same label. */
+export function joinList(
+  chips: readonly Chip[],
+  added: Chip,
+  mayJoin: (list: Matcher) => boolean = () => true,
+): readonly Chip[] {
+  const hosts = added.matcher && readHostList(added.matcher)
+  for (const [index, { matcher }] of chips.entries()) {
+    const others = hosts && matcher?.name === added.matcher?.name && matcher && readHostList(matcher)
+    if (others && mayJoin(matcher))
+      return chips.with(index, chipOf(hostListMatcher(matcher.name, [...others, ...hosts])))
+  }
+  return addChip(chips, added)
 }
 
 type ParseResult =

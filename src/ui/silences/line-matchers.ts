@@ -4,6 +4,7 @@ import { byImportance } from '../../model/labels/distinguishing-labels.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import { compareAlerts, type LineLabel } from '../alerts/alert-comparison.ts'
 import type { Labels } from '../filter/labels.ts'
+import { hostGroups, hostName, suggestedHosts } from './host-words.ts'
 
 export interface LineMatchers {
   /** The names of the alerts that it is limited to, or '' if it matches any. */
@@ -25,7 +26,7 @@ export function lineMatchers(matchers: readonly Matcher[], annotations: Labels =
     .toSorted((one, other) => order.indexOf(one.name) - order.indexOf(other.name))
   const inObject = (each: Matcher) => positive.includes(each) && object.find(({ name }) => name === each.name)
   const toLabel = (each: Matcher): LineLabel => {
-    const [operator, value] = [each.onlyValues ? '=' : each.type, shownValue(each)]
+    const [operator, value] = [each.onlyValues || suggestedHosts(each) ? '=' : each.type, shownValue(each)]
     const isNameOptional = !!named && operator === '=' && !!(inObject(each) || undefined)?.isNameOptional
     return { name: each.name, operator, value, short: value, isNameOptional }
   }
@@ -36,6 +37,9 @@ export function lineMatchers(matchers: readonly Matcher[], annotations: Labels =
   }
 }
 
-function shownValue({ onlyValues, value }: Matcher): string {
+function shownValue(matcher: Matcher): string {
+  const { onlyValues, value } = matcher
+  const groups = hostGroups(suggestedHosts(matcher) ?? [])
+  if (groups.length > 0) return groups.flatMap(({ hosts }) => hosts.map(hostName)).join(', ')
   return onlyValues?.map((each) => each || '""').join(', ') ?? (value || '""')
 }

@@ -2,8 +2,8 @@
 
 import type { WireMatcher, WirePostableSilence, WireSilence } from '../../api/v2/schema.ts'
 import { Matcher, type MatchType } from '../../model/matchers/matcher.ts'
-import { matcherText } from '../../model/matchers/typed-matchers.ts'
 import { silenceAnnotations } from '../../model/silence-annotations.ts'
+import { matcherInWords } from './host-words.ts'
 
 /** Converts a matcher from the server. This never throws, because the server has validated the matcher. */
 export function fromWireMatcher(matcher: WireMatcher): Matcher {
@@ -12,7 +12,7 @@ export function fromWireMatcher(matcher: WireMatcher): Matcher {
 
 /** Formats a matcher without compiling it, so the engine for regular expressions need not be loaded. */
 export function wireMatcherText(matcher: WireMatcher): string {
-  return matcherText(Matcher.lazy(typeOf(matcher), matcher.name, matcher.value))
+  return matcherInWords(Matcher.lazy(typeOf(matcher), matcher.name, matcher.value))
 }
 
 function typeOf({ isRegex, isEqual = true }: WireMatcher): MatchType {

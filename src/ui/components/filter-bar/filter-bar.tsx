@@ -5,7 +5,15 @@
 import { t } from '@lingui/core/macro'
 import { type ReactNode, type Ref, useImperativeHandle, useRef, useState } from 'react'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
-import { addChip, addValue, type Chip, matchersOf, parseTyped } from '../../filter/chip.ts'
+import {
+  addChip,
+  addValue,
+  type Chip,
+  lacksLabel,
+  matchersOf,
+  parseTyped,
+  parseTypedStrictly,
+} from '../../filter/chip.ts'
 import { sortedMatchers } from '../../filter/matchers-for-labels.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { moreText } from '../../i18n/terms.ts'
@@ -27,10 +35,10 @@ interface FilterBarProps {
   readonly placeholder?: string
   /** Whether typed text becomes a chip when the input loses the focus. Otherwise only the Enter key adds it. */
   readonly addsOnBlur?: boolean
+  /** Whether the chips are the matchers of a silence, whose form asks for the label of an unknown word. */
+  readonly isSilence?: boolean
   /** Whether the chips are the labels of one alert. Otherwise a second value of a label joins the first. */
   readonly isOneAlert?: boolean
-  /** Turns typed text into chips. By default, `parseTyped` does. */
-  readonly parse?: typeof parseTyped
   /** Called with the text of the input while the user types. */
   readonly onType?: (text: string) => void
   /** How many alerts each matcher matches. Its chip shows the number. */
@@ -60,6 +68,7 @@ export function FilterBar(props: FilterBarProps) {
     search,
     placeholder = search ? t`Search, or add a matcher…` : t`Add a matcher…`,
     addsOnBlur = false,
+    isSilence = false,
     ref,
     children,
   } = props
@@ -73,7 +82,8 @@ export function FilterBar(props: FilterBarProps) {
   const rank = ({ name }: Matcher): number => (leading.includes(name) ? leading.indexOf(name) : leading.length)
   const ranked = sortedMatchers(matchersOf(chips)).toSorted((one, other) => rank(one) - rank(other))
   const lesser = isUnfolded ? [] : ranked.slice(maxChips)
-  const parse = (text: string): readonly Chip[] => (props.parse ?? parseTyped)(text, vocabulary)
+  const parse = (text: string): readonly Chip[] =>
+    isSilence ? parseTypedStrictly(text, vocabulary, chips) : parseTyped(text, vocabulary)
   const leave = (): void => input.current?.focus()
   const folded = chips.filter(({ matcher }) => matcher && lesser.includes(matcher) && counts?.get(matcher) !== 0)
   return (
@@ -82,9 +92,11 @@ export function FilterBar(props: FilterBarProps) {
         (chip, index) =>
           !folded.includes(chip) && (
             <FilterChip
-              key={chip.text}
+              key={keyOf(chip, chips)}
               chip={chip}
               parse={parse}
+              isQuestion={isSilence && lacksLabel(chip, vocabulary)}
+              hasValueButtons={isSilence}
               count={chip.matcher && counts?.get(chip.matcher)}
               onLeave={leave}
               onReplace={(replacement) => {
@@ -107,6 +119,7 @@ export function FilterBar(props: FilterBarProps) {
         label={label}
         placeholder={placeholder}
         addsOnBlur={addsOnBlur}
+        addsLists={isSilence}
         onAdd={(added) => onChange(added.reduce(props.isOneAlert ? addChip : addValue, chips))}
         onSearch={search && ((words) => search.onChange(`${search.text} ${words}`.trim()))}
         onType={props.onType}
@@ -122,4 +135,10 @@ export function FilterBar(props: FilterBarProps) {
       {children}
     </div>
   )
+}
+
+/** A chip keeps its key while its values are removed one by one, so that a long list stays unfolded. */
+function keyOf({ text, matcher }: Chip, chips: readonly Chip[]): string {
+  const isOnly = matcher && chips.filter((chip) => chip.matcher?.name === matcher.name).length === 1
+  return isOnly ? `${matcher.name}=` : text
 }

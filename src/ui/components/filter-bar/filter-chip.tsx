@@ -3,17 +3,23 @@
 
 import { t } from '@lingui/core/macro'
 import { type KeyboardEvent, useState } from 'react'
-import { matcherText } from '../../../model/matchers/typed-matchers.ts'
-import type { Chip } from '../../filter/chip.ts'
+import { hostListMatcher, type ListedHost, readHostList } from '../../../model/matchers/host-list.ts'
+import { type Chip, chipOf } from '../../filter/chip.ts'
 import { formatNumber } from '../../i18n/formats.ts'
 import { alertCountText } from '../../i18n/terms.ts'
 import { whenCompilable } from '../../regexps/re2js-on-demand.ts'
+import { matcherInWords, suggestedHosts } from '../../silences/host-words.ts'
+import { ChipValues } from './chip-values.tsx'
 import classes from './filter-chip.module.css'
 
 interface FilterChipProps {
   readonly chip: Chip
   /** How many alerts it matches. Undefined shows no number. */
   readonly count: number | undefined
+  /** Whether the chip is a word for whose label the form asks. That is no error. */
+  readonly isQuestion: boolean
+  /** Whether each value of a list has a button that removes it. */
+  readonly hasValueButtons: boolean
   readonly parse: (text: string) => readonly Chip[]
   /** Called with the chips that replace this chip. An empty list removes it. */
   readonly onReplace: (replacement: readonly Chip[]) => void
@@ -21,7 +27,7 @@ interface FilterChipProps {
   readonly onLeave: () => void
 }
 
-export function FilterChip({ chip, count, parse, onReplace, onLeave }: FilterChipProps) {
+export function FilterChip({ chip, count, isQuestion, hasValueButtons, parse, onReplace, onLeave }: FilterChipProps) {
   const [isEditing, setEditing] = useState(false)
   if (isEditing) {
     return (
@@ -35,11 +41,33 @@ export function FilterChip({ chip, count, parse, onReplace, onLeave }: FilterChi
       />
     )
   }
+  const { matcher } = chip
+  const words = matcher ? matcherInWords(matcher) : chip.text
+  const isInvalid = matcher === undefined && !isQuestion
+  const hosts = (hasValueButtons && matcher && (matcher.onlyValues ? readHostList : suggestedHosts)(matcher)) || []
+  const remove = (host: ListedHost): void => {
+    onReplace([
+      chipOf(
+        hostListMatcher(
+          matcher?.name ?? '',
+          hosts.filter((each) => each !== host),
+        ),
+      ),
+    ])
+    onLeave()
+  }
   return (
-    <span className={classes.chip} data-invalid={chip.matcher === undefined}>
-      <button type="button" className={classes.text} onClick={() => setEditing(true)}>
-        <span>{chip.matcher === undefined ? <MarkedError chip={chip} /> : matcherText(chip.matcher)}</span>
+    <span className={classes.chip} data-invalid={isInvalid} data-question={isQuestion} data-list={hosts.length > 1}>
+      <button
+        type="button"
+        className={classes.text}
+        aria-label={hosts.length > 1 ? words : undefined}
+        title={words === chip.text ? undefined : chip.text.slice(0, 500)}
+        onClick={() => setEditing(true)}
+      >
+        <span>{isInvalid ? <MarkedError chip={chip} /> : hosts.length > 1 ? `${matcher?.name}:` : words}</span>
       </button>
+      {hosts.length > 1 && <ChipValues hosts={hosts} onRemove={remove} />}
       {count !== undefined && (
         <span className={classes.count} data-none={count === 0} title={alertCountText(count)}>
           {formatNumber(count)}
@@ -48,12 +76,12 @@ export function FilterChip({ chip, count, parse, onReplace, onLeave }: FilterChi
       <button
         type="button"
         className={classes.remove}
-        aria-label={t`Remove ${chip.text}`}
+        aria-label={t`Remove ${matcher && suggestedHosts(matcher) ? words : chip.text}`}
         onClick={() => onReplace([])}
       >
         ×
       </button>
-      {chip.matcher === undefined && (
+      {isInvalid && (
         <span className={classes.error} role="alert">
           {chip.error}
         </span>

@@ -2,7 +2,8 @@
 // complete. It loads with the page, so it does without React Aria's combobox, which would delay the first alerts.
 
 import { type ClipboardEvent, type KeyboardEvent, type Ref, useId, useMemo, useState } from 'react'
-import { type Chip, isSearch } from '../../filter/chip.ts'
+import { splitValues } from '../../../model/matchers/host-list.ts'
+import { type Chip, isListOfWords, isSearch } from '../../filter/chip.ts'
 import { type Suggestion, suggest } from '../../filter/completion.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { formatNumber } from '../../i18n/formats.ts'
@@ -15,6 +16,8 @@ interface MatcherInputProps {
   readonly label: string
   readonly placeholder: string
   readonly addsOnBlur: boolean
+  /** Whether a pasted list of words, such as hosts, becomes a chip at once. */
+  readonly addsLists: boolean
   readonly inputRef: Ref<HTMLInputElement>
   readonly onType: ((text: string) => void) | undefined
   readonly onSearch: ((words: string) => void) | undefined
@@ -56,8 +59,17 @@ export function MatcherInput(props: MatcherInputProps) {
   const accept = ({ isComplete, text }: Suggestion): void => (isComplete ? addText(text) : edit(text))
 
   /** Adds pasted matchers immediately. Puts any other pasted text into the input, so the user can edit it. */
-  const onPaste = (event: ClipboardEvent): void => {
+  const onPaste = (event: ClipboardEvent<HTMLInputElement>): void => {
     const pasted = event.clipboardData.getData('text/plain').trim()
+    if (props.addsLists && isListOfWords(pasted, vocabulary)) {
+      event.preventDefault()
+      // The browser would turn the line breaks into spaces, which do not separate values.
+      const { selectionStart: from, selectionEnd: to } = event.currentTarget
+      const changed = text.slice(0, from ?? 0) + splitValues(pasted).join(', ') + text.slice(to ?? 0)
+      if (text === '') add(parse(pasted))
+      else edit(changed)
+      return
+    }
     if (text !== '' || pasted === '') return
     event.preventDefault()
     whenCompilable(pasted, (compilable) => {

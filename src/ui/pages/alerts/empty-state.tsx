@@ -4,14 +4,14 @@ import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireGroups } from '../../../api/tocsin/schema.ts'
-import { Button } from '../../components/button/button.tsx'
+import { Button, buttonClass } from '../../components/button/button.tsx'
 import { CopyButton } from '../../components/button/copy-button.tsx'
 import { Age, ShortTime } from '../../components/time/times.tsx'
-import { matchersOf } from '../../filter/chip.ts'
+import { formatFilters, matchersOf } from '../../filter/chip.ts'
 import { alertCountText, alertStateNames } from '../../i18n/terms.ts'
 import { useServices } from '../../services.tsx'
 import { useIsNotReceiving } from '../status/use-problems.ts'
-import { alertStates } from './alerts-view.ts'
+import { type AlertsView, alertStates } from './alerts-view.ts'
 import classes from './empty-state.module.css'
 import { filterByState, filterEntries, uniqueAlerts } from './view-model/entries.ts'
 import type { ViewControl } from './view-model/use-alerts-view.ts'
@@ -24,15 +24,15 @@ interface EmptyStateProps {
 }
 
 export function EmptyState({ data, control, model }: EmptyStateProps) {
-  if ((data.window?.matching ?? data.alerts.length) === 0) return <NoAlerts lastResolved={data.lastEnded} />
   const { view } = control
+  if ((data.window?.matching ?? data.alerts.length) === 0) return <NoAlerts lastResolved={data.lastEnded} view={view} />
   const isFiltered = view.chips.length > 0 || view.search + view.receiver !== ''
   if (isFiltered && alertStates.every((state) => model.counts[state] === 0))
     return <NoMatch control={control} model={model} />
   return <NoneInState control={control} model={model} />
 }
 
-function NoAlerts({ lastResolved }: { readonly lastResolved: string | undefined }) {
+function NoAlerts({ lastResolved, view }: { readonly lastResolved: string | undefined; readonly view: AlertsView }) {
   if (useIsNotReceiving()) {
     return (
       <section className={classes.empty}>
@@ -46,6 +46,7 @@ function NoAlerts({ lastResolved }: { readonly lastResolved: string | undefined 
   return (
     <section className={classes.empty}>
       <h2>{t`All quiet`}</h2>
+      <SilenceSearched view={view} />
       {lastResolved === undefined ? (
         <FirstAlert />
       ) : (
@@ -57,6 +58,18 @@ function NoAlerts({ lastResolved }: { readonly lastResolved: string | undefined 
         </p>
       )}
     </section>
+  )
+}
+
+/** Someone who searches for a healthy host may be about to reboot it. The form asks for the label of the text. */
+function SilenceSearched({ view: { search, chips } }: { readonly view: AlertsView }) {
+  if (search === '') return null
+  return (
+    <p>
+      <Link className={buttonClass()} to="/silences/new" search={{ filter: [...formatFilters(chips), search] }}>
+        {t`Silence “${search}”…`}
+      </Link>
+    </p>
   )
 }
 
@@ -84,6 +97,7 @@ function NoMatch({ control: { view, change }, model }: Omit<EmptyStateProps, 'da
   return (
     <section className={classes.empty}>
       <h2>{t`No matching alerts`}</h2>
+      <SilenceSearched view={view} />
       {view.receiver !== '' && (
         <p>
           <Button onClick={() => change({ receiver: '' })}>{t`Show all receivers`}</Button>

@@ -3,13 +3,13 @@
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
-import { matcherText } from '../../../model/matchers/typed-matchers.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { Button } from '../../components/button/button.tsx'
 import { formatDay, formatTimeOfDay } from '../../components/time/format-time.ts'
 import { sortedMatchers } from '../../filter/matchers-for-labels.ts'
 import { silenceStateNames } from '../../i18n/terms.ts'
 import type { TimeZone } from '../../settings/settings.ts'
+import { matcherInWords } from '../../silences/host-words.ts'
 import { fromWireMatcher } from '../../silences/wire-silence.ts'
 import { type CalendarDay, type CalendarEntry, comingFirst, isCancelled } from './calendar-days.ts'
 import classes from './day-column.module.css'
@@ -51,7 +51,9 @@ function Entry({ entry, day, now, zone }: DayProps & { readonly entry: CalendarE
   const share = (duration: number): string => `${(100 * duration) / (day.end - day.start)}%`
   const isOff = occurrence !== undefined && isCancelled(occurrence)
   const isActive = !isOff && silenceId !== undefined && start <= now && now < end
-  const matchers = sortedMatchers(subject.matchers.map(fromWireMatcher)).map(matcherText).join(', ')
+  const matchers = sortedMatchers(subject.matchers.map(fromWireMatcher))
+    .map((each) => matcherInWords(each))
+    .join(', ')
   const title = subject.comment || matchers
   return (
     <li className={classes.entry} data-state={isOff ? 'cancelled' : isActive ? 'active' : undefined}>

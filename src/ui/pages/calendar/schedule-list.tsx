@@ -4,7 +4,6 @@ import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import type { WireSchedule } from '../../../features/schedules/schema.ts'
-import { matcherText } from '../../../model/matchers/typed-matchers.ts'
 import { failureText } from '../../api/failure-text.ts'
 import { useScheduleChanges, useSchedules } from '../../api/schedule-queries.ts'
 import { Button, buttonClass } from '../../components/button/button.tsx'
@@ -12,6 +11,7 @@ import { FieldError } from '../../components/field/field-error.tsx'
 import { useMaySilence } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
+import { matcherInWords } from '../../silences/host-words.ts'
 import { periodText } from '../../silences/period-text.ts'
 import { ScheduleRule } from '../../silences/schedule-link.tsx'
 import { fromWireMatcher } from '../../silences/wire-silence.ts'
@@ -41,7 +41,12 @@ function ScheduleLine({ schedule }: { readonly schedule: WireSchedule }) {
     <article className={classes.schedule}>
       <div>
         <strong>{comment}</strong> <span className="quiet">{createdBy}</span>
-        <div className="mono">{matchers.map(fromWireMatcher).map(matcherText).join(', ')}</div>
+        <div className="mono">
+          {matchers
+            .map(fromWireMatcher)
+            .map((each) => matcherInWords(each))
+            .join(', ')}
+        </div>
         <FieldError text={problem && t`Cannot create silences: ${problem}`} />
       </div>
       <div>

@@ -172,6 +172,7 @@ function endError(end: Instant | undefined, { start, now }: { readonly start: In
 
 function matchersError(chips: readonly Chip[]): string | undefined {
   const matchers = matchersOf(chips)
+  if (chips.some(({ text }) => !/[=~{]/.test(text))) return t`Choose a label for each value, or remove the value.`
   if (chips.length > matchers.length) return t`Correct or remove the invalid matcher.`
   if (matchers.length === 0) return t`Enter at least one matcher.`
   return matchers.every(matchesAbsent)

@@ -3,28 +3,36 @@
 
 import { t } from '@lingui/core/macro'
 import { useMemo } from 'react'
+import { splitValues } from '../../../model/matchers/host-list.ts'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
-import { matcherText } from '../../../model/matchers/typed-matchers.ts'
 import { Button } from '../../components/button/button.tsx'
-import { type Chip, chipOf, formatFilters } from '../../filter/chip.ts'
+import { type Chip, chipOf, formatFilters, joinList, lacksLabel, matchersOf } from '../../filter/chip.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { formatList } from '../../i18n/formats.ts'
+import { matcherInWords } from '../../silences/host-words.ts'
 import type { SearchOffer } from './choice/search-offers.ts'
 import { chipSetsOf, replaceChips, type SilenceDraft } from './draft.ts'
 import { laterAlertsText } from './later-alerts.ts'
 import classes from './matchers-field.module.css'
-import { matchersForTypedWord } from './matchers-for-word.ts'
+import { matchersForTypedWords } from './matchers-for-word.ts'
 import type { DraftState } from './use-draft.ts'
 
 export function MatcherAdvice({ draftState }: { readonly draftState: DraftState }) {
   const { draft, preview, known, past, change } = draftState
-  const { chips, variants, offers = [] } = draft
+  const { chips, variants } = draft
   const replace = (isReplaced: (chip: Chip) => boolean, matcher: Matcher): void =>
     change(replaceChips(draft, (chip) => [isReplaced(chip) ? chipOf(matcher) : chip]))
-  const words = [chips, ...variants]
-    .flat()
-    .filter(({ text }) => !/[=~{]/.test(text) && known.vocabulary.counts(text).size === 0)
-  const isOfferTaken = offers.some((offer) => textOf(offer) === textOf(draft))
+  const words = [chips, ...variants].flat().filter((chip) => lacksLabel(chip, known.vocabulary))
+  const answer = (word: Chip, matcher: Matcher): void => {
+    const answered = (own: readonly Chip[]): readonly Chip[] =>
+      own.includes(word)
+        ? joinList(
+            own.filter((chip) => chip !== word),
+            chipOf(matcher),
+          )
+        : own
+    change({ chips: answered(chips), variants: variants.map(answered) })
+  }
   const later = useMemo(() => {
     const listed = preview.matching.length > 0 ? preview.matching : (past?.alerts ?? [])
     return laterAlertsText(
@@ -39,28 +47,46 @@ export function MatcherAdvice({ draftState }: { readonly draftState: DraftState 
           key={word.text}
           word={word.text}
           vocabulary={known.vocabulary}
-          onChoose={(matcher) => replace((chip) => chip === word, matcher)}
+          chips={chips}
+          onChoose={(matcher) => answer(word, matcher)}
         />
       ))}
       {[...known.corrections].map(([wrong, right]) => (
         <p key={String(wrong)} className={classes.choices}>
           <Button
             onClick={() => replace(({ matcher }) => matcher === wrong, right)}
-          >{t`Did you mean ${matcherText(right)}?`}</Button>
+          >{t`Did you mean ${matcherInWords(right)}?`}</Button>
+        </p>
+      ))}
+      {[...known.hostSuggestions].map(([typed, suggested]) => (
+        <p key={String(typed)} className={classes.choices}>
+          {t`Suggestion:`}
+          <Button
+            title={String(suggested).slice(0, 500)}
+            onClick={() => replace(({ matcher }) => matcher === typed, suggested)}
+          >
+            {matcherInWords(suggested)}
+          </Button>
         </p>
       ))}
       {later !== undefined && words.length === 0 && <p className={classes.note}>{later}</p>}
-      {offers.length > 0 && !isOfferTaken && (
-        <p className={classes.choices}>
-          {t`For maintenance, choose this instead. It covers later alerts too:`}
-          {offers.map((offer) => (
-            <Button key={String(offer.names)} onClick={() => change({ chips: offer.chips, variants: offer.variants })}>
-              {offerText(offer)}
-            </Button>
-          ))}
-        </p>
-      )}
     </>
+  )
+}
+
+/** After a search for a host, offers to silence all of its alerts instead of those that the search has found. */
+export function SearchOffers({ draftState: { draft, change } }: { readonly draftState: DraftState }) {
+  const { offers = [] } = draft
+  if (offers.length === 0 || offers.some((offer) => textOf(offer) === textOf(draft))) return null
+  return (
+    <p className={classes.choices}>
+      {t`For maintenance, choose this instead. It covers later alerts too:`}
+      {offers.map((offer) => (
+        <Button key={String(offer.names)} onClick={() => change({ chips: offer.chips, variants: offer.variants })}>
+          {offerText(offer)}
+        </Button>
+      ))}
+    </p>
   )
 }
 
@@ -78,17 +104,20 @@ function offerText({ word, names, ignoresReceiver }: SearchOffer): string {
 interface LabelQuestionProps {
   readonly word: string
   readonly vocabulary: LabelVocabulary
+  readonly chips: readonly Chip[]
   readonly onChoose: (matcher: Matcher) => void
 }
 
-function LabelQuestion({ word, vocabulary, onChoose }: LabelQuestionProps) {
-  const matchers = useMemo(() => matchersForTypedWord(word, vocabulary), [word, vocabulary])
+function LabelQuestion({ word, vocabulary, chips, onChoose }: LabelQuestionProps) {
+  const matchers = useMemo(() => matchersForTypedWords(word, vocabulary, matchersOf(chips)), [word, vocabulary, chips])
   return (
     <p className={classes.choices}>
-      {t`Which label has the value ${word}? Choose one, or type its name and = before the value.`}
+      {splitValues(word).length > 1
+        ? t`Which label has these values? Choose one, or type its name and = before the values.`
+        : t`Which label has the value ${word}? Choose one, or type its name and = before the value.`}
       {matchers.map((matcher) => (
-        <Button key={String(matcher)} onClick={() => onChoose(matcher)}>
-          {matcherText(matcher)}
+        <Button key={String(matcher)} title={String(matcher).slice(0, 500)} onClick={() => onChoose(matcher)}>
+          {matcherInWords(matcher)}
         </Button>
       ))}
     </p>

@@ -1,16 +1,15 @@
 // Edits the matchers of a silence, and shows how many alerts each matcher matches by itself.
 
 import { t } from '@lingui/core/macro'
-import { type Ref, useMemo } from 'react'
+import { type Ref, useMemo, useState } from 'react'
 import { compareAlerts } from '../../alerts/alert-comparison.ts'
 import { useCommonLabels } from '../../alerts/use-common-labels.ts'
 import { useAllGroups } from '../../api/queries.ts'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { FieldGroup } from '../../components/field/field-group.tsx'
 import { FilterBar, type FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
-import { parseTypedStrictly } from '../../filter/chip.ts'
 import { useMediaQuery } from '../../use-media-query.ts'
-import { MatcherAdvice } from './matcher-advice.tsx'
+import { MatcherAdvice, SearchOffers } from './matcher-advice.tsx'
 import classes from './matchers-field.module.css'
 import type { DraftState } from './use-draft.ts'
 
@@ -20,7 +19,7 @@ interface MatchersFieldProps {
   readonly ref: Ref<FilterBarHandle>
 }
 
-/** One bar for the matchers of all silences of the draft, and one for each variant. */
+/** One bar for the matchers of all silences of the draft, and one for each variant. Several start collapsed. */
 export function MatchersField({ draftState, error, ref }: MatchersFieldProps) {
   const { draft, preview, known, change } = draftState
   const { chips, variants } = draft
@@ -38,14 +37,14 @@ export function MatchersField({ draftState, error, ref }: MatchersFieldProps) {
   }, [preview, common])
   const ofEachBar = {
     vocabulary,
-    parse: parseTypedStrictly,
+    isSilence: true,
     onType,
     counts,
     maxChips: variants.length > 0 ? 2 : maxChips,
     addsOnBlur: true,
   }
-  return (
-    <FieldGroup label={t`Matchers`}>
+  const bars = (
+    <>
       <FilterBar
         {...ofEachBar}
         ref={ref}
@@ -55,9 +54,7 @@ export function MatchersField({ draftState, error, ref }: MatchersFieldProps) {
         label={t`Matchers`}
         placeholder={chips.length === 0 ? t`Label name, such as alertname or instance…` : t`Add a matcher…`}
       />
-      {variants.length > 1 && (
-        <p className={classes.note}>{t`This takes ${variants.length} silences. Each also has one of these:`}</p>
-      )}
+      {variants.length > 1 && <p className={classes.note}>{t`Each silence also has one of these:`}</p>}
       <div className={classes.variants}>
         {variants.map((own, index) => (
           <FilterBar
@@ -72,7 +69,24 @@ export function MatchersField({ draftState, error, ref }: MatchersFieldProps) {
           />
         ))}
       </div>
+    </>
+  )
+  const needsAttention = error !== undefined || [chips, ...variants].flat().some(({ matcher }) => matcher === undefined)
+  const [isOpen, setOpen] = useState(false)
+  if (needsAttention && !isOpen) setOpen(true)
+  return (
+    <FieldGroup label={t`Matchers`}>
+      {variants.length > 1 && <SearchOffers draftState={draftState} />}
+      {variants.length > 1 ? (
+        <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
+          <summary className={classes.note}>{t`This takes ${variants.length} silences. Show their matchers`}</summary>
+          {bars}
+        </details>
+      ) : (
+        bars
+      )}
       <MatcherAdvice draftState={draftState} />
+      {variants.length <= 1 && <SearchOffers draftState={draftState} />}
       <FieldError text={error} />
     </FieldGroup>
   )

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { correctMatcher } from '../../../model/matchers/correct-matcher.ts'
 import { parseTypedStrictly } from '../../filter/chip.ts'
 import { LabelVocabulary } from '../../filter/vocabulary.ts'
-import { matchersForKnownWord, matchersForTypedWord } from './matchers-for-word.ts'
+import { matchersForKnownWord, matchersForTypedWords } from './matchers-for-word.ts'
 
 const firing = ['db-1.fra:9100', 'db-12.fra:9100', 'db-70.fra:9100', '10.0.1.5:9100', 'WIN-1']
 const later = [
@@ -37,7 +37,7 @@ test.each([
   ['cache-.*', 'instance=~"cache-.*"'],
   ['cache-*', 'instance=~"cache-.*"'],
 ])('the first guess for %s is %s, which is not called misspelled', (word, expected) => {
-  const [first] = matchersForTypedWord(word, vocabulary)
+  const [first] = matchersForTypedWords(word, vocabulary)
   expect(String(first)).toBe(expected)
   expect(correctMatcher(first!, new Map([['instance', firing]]))).toBeUndefined()
 })
@@ -57,7 +57,7 @@ test.each([
 test('a host that is known with and without a port is asked about', () => {
   const both = new LabelVocabulary(() => [{ instance: 'db-1' }, { instance: 'db-1:9100' }])
   expect(parseTypedStrictly('db-1', both)).toMatchObject([{ error: 'The label is missing.' }])
-  expect(matchersForTypedWord('db-1', both).join(' ')).toBe(
+  expect(matchersForTypedWords('db-1', both).join(' ')).toBe(
     'instance=~"db-1(:[0-9]+)?" instance="db-1" alertname="db-1"',
   )
 })

@@ -1,55 +1,92 @@
-// Suggests matchers for a word without a label, which is often the name of a host. The functions are pure.
+// Suggests matchers for words without a label, which are often the names of hosts. The functions are pure.
 
 import { byImportance } from '../../../model/labels/distinguishing-labels.ts'
 import { isSameHost, parseHostAddress } from '../../../model/labels/host-address.ts'
 import { alertNameLabel } from '../../../model/labels/label-set.ts'
 import { wildcardFor } from '../../../model/matchers/correct-matcher.ts'
-import { Matcher } from '../../../model/matchers/matcher.ts'
-import { matcherForValues, quoteRegexp, tryMatcher } from '../../../model/matchers/matcher-sets.ts'
+import { hostListMatcher, hostsFor, splitValues } from '../../../model/matchers/host-list.ts'
+import type { Matcher } from '../../../model/matchers/matcher.ts'
+import { matcherForValues, tryMatcher } from '../../../model/matchers/matcher-sets.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
+import { suggestedHosts } from '../../silences/host-words.ts'
 
 const maxLabels = 4
 
+/** The labels for a pasted list are chosen by its first words, because each word is compared with all known values. */
+const maxSoughtWords = 3
+
+/** A label, and those of its values that resemble what was typed. */
+type Evidence = readonly [name: string, values: readonly string[]]
+
 /** Returns a matcher for each label that has the word as a value, or as a host. `db-1` does not find `db-12`. */
 export function matchersForKnownWord(word: string, vocabulary: LabelVocabulary): readonly Matcher[] {
-  return valuesByLabel(vocabulary, (value) => isSameHost(value, word)).map(([name, values]) =>
-    hasAddresses(name, values) ? hostMatcher(name, values) : matcherForValues('=', name, new Set(values)),
+  return labelsWith([word], vocabulary).map(([name, values]) =>
+    hasAddresses(name, values)
+      ? hostListMatcher(name, hostsFor([word], values))
+      : matcherForValues('=', name, new Set(values)),
   )
 }
 
 /** Returns matchers for a word that no alert has. A healthy `db-7` has the same labels as `db-1`. */
 export function matchersForNewWord(word: string, vocabulary: LabelVocabulary): readonly Matcher[] {
-  const shapeOf = (value: string): string => (parseHostAddress(value)?.name ?? value).replace(/\d+/g, '0')
-  const shape = shapeOf(word)
-  const similar = valuesByLabel(vocabulary, (value) => shapeOf(value) === shape)
-  return similar.flatMap(([name, values]) => guessMatchers(name, word, values))
+  return labelsWithSimilar([word], vocabulary).flatMap(([name, values]) =>
+    guessMatchers(name, [word], { vocabulary, isAddress: hasAddresses(name, values) }),
+  )
 }
 
-/** Returns what a typed word may mean, the most likely first. */
-export function matchersForTypedWord(word: string, vocabulary: LabelVocabulary): readonly Matcher[] {
-  const exact = valuesByLabel(vocabulary, (value) => value === word).map(([name]) => new Matcher('=', name, word))
-  const known = matchersForKnownWord(word, vocabulary)
-  const found = [...known, ...exact.filter((one) => !known.some((other) => other.equals(one)))]
-  const usual = ['instance', alertNameLabel].flatMap((name) => guessMatchers(name, word, []))
-  for (const guesses of [matchersForNewWord(word, vocabulary), usual])
-    found.push(...guesses.filter(({ name }) => !found.some((each) => each.name === name)))
-  return found
-}
-
-function guessMatchers(name: string, word: string, similar: readonly string[]): readonly Matcher[] {
-  const literal = new Matcher('=', name, word)
-  if (/[*|]/.test(word)) return [wildcardFor(literal, () => []) ?? tryMatcher('=~', name, word) ?? literal]
-  const address = parseHostAddress(word)
-  if (address === undefined || !hasAddresses(name, similar)) return [literal]
-  if (address.port !== '') return [literal, hostMatcher(name, [word])]
-  const lacksDomain = address.domain === '' && /^[\w-]+$/.test(word)
-  return [lacksDomain ? new Matcher('=~', name, `${word}([.:].+)?`) : hostMatcher(name, [word])]
-}
-
-function valuesByLabel(
+/**
+ * Returns what a typed word, or a list of words, may mean. The most likely matcher comes first.
+ * @param present the other matchers of the silence. A further host probably belongs to the label of their hosts
+ */
+export function matchersForTypedWords(
+  text: string,
   vocabulary: LabelVocabulary,
-  isWanted: (value: string) => boolean,
-): readonly (readonly [name: string, values: readonly string[]])[] {
+  present: readonly Matcher[] = [],
+): readonly Matcher[] {
+  const words = splitValues(text)
+  if (words.length === 0) return []
+  const sought = words.slice(0, maxSoughtWords)
+  const withHosts = present.filter(suggestedHosts).map(({ name }) => name)
+  const usual = [...withHosts, 'instance', alertNameLabel].map((name): Evidence => [name, []])
+  const found = Map.groupBy(
+    [...labelsWith(sought, vocabulary), ...labelsWithSimilar(sought, vocabulary), ...usual],
+    ([name]) => name,
+  )
+  return [...new Set([...withHosts, ...found.keys()])].flatMap((name) => {
+    const isAddress = withHosts.includes(name) || hasAddresses(name, found.get(name)?.[0]?.[1] ?? [])
+    return guessMatchers(name, words, { vocabulary, isAddress })
+  })
+}
+
+function guessMatchers(
+  name: string,
+  words: readonly string[],
+  { vocabulary, isAddress }: { readonly vocabulary: LabelVocabulary; readonly isAddress: boolean },
+): readonly Matcher[] {
+  const known = vocabulary.counts(name)
+  const [word = ''] = words
+  const exact = matcherForValues('=', name, new Set(words))
+  if (words.length === 1 && /[*|]/.test(word) && !known.has(word))
+    return [wildcardFor(exact, () => []) ?? tryMatcher('=~', name, word) ?? exact]
+  const same = words.length === 1 ? [...known.keys()].filter((value) => isSameHost(value, word)) : []
+  if (!isAddress) return [same.length > 0 ? matcherForValues('=', name, new Set(same)) : exact]
+  const hosts = hostListMatcher(name, hostsFor(words, known.keys()))
+  if (hosts.equals(exact)) return [exact]
+  if (words.every((each) => known.has(each))) return [hosts, exact]
+  return same.length === 0 && words.every((each) => parseHostAddress(each)?.port) ? [exact, hosts] : [hosts]
+}
+
+function labelsWith(words: readonly string[], vocabulary: LabelVocabulary): readonly Evidence[] {
+  return valuesByLabel(vocabulary, (value) => words.some((word) => isSameHost(value, word)))
+}
+
+function labelsWithSimilar(words: readonly string[], vocabulary: LabelVocabulary): readonly Evidence[] {
+  const shapeOf = (value: string): string => (parseHostAddress(value)?.name ?? value).replace(/\d+/g, '0')
+  const shapes = new Set(words.map(shapeOf))
+  return valuesByLabel(vocabulary, (value) => shapes.has(shapeOf(value)))
+}
+
+function valuesByLabel(vocabulary: LabelVocabulary, isWanted: (value: string) => boolean): readonly Evidence[] {
   return byImportance(vocabulary.names().map(({ text }) => text))
     .map((name) => [name, [...vocabulary.counts(name).keys()].filter(isWanted)] as const)
     .filter(([, values]) => values.length > 0)
@@ -58,18 +95,7 @@ function valuesByLabel(
 
 /** A ping's `instance` has no port, but that of an exporter on the same host has one. */
 function hasAddresses(name: string, values: readonly string[]): boolean {
+  if (name === 'instance') return true
   const addresses = values.map(parseHostAddress)
-  return !addresses.includes(undefined) && (name === 'instance' || addresses.some((each) => each?.port || each?.domain))
-}
-
-/** Matches these hosts on any port, with their domain or without one. `db-1` in another domain is another host. */
-function hostMatcher(label: string, values: readonly string[]): Matcher {
-  const addresses = values.flatMap((value) => parseHostAddress(value) ?? [])
-  const anyOf = (texts: readonly string[]): string => [...new Set(texts)].filter(Boolean).map(quoteRegexp).join('|')
-  const [names, domains] = [anyOf(addresses.map(({ name }) => name)), anyOf(addresses.map(({ domain }) => domain))]
-  return new Matcher(
-    '=~',
-    label,
-    `${names.includes('|') ? `(${names})` : names}${domains && `(${domains})?`}(:[0-9]+)?`,
-  )
+  return !addresses.includes(undefined) && addresses.some((each) => each?.port || each?.domain)
 }

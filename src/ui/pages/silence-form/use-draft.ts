@@ -51,7 +51,7 @@ export function useDraft(initial: SilenceDraft, names: readonly string[], edited
     () => createPreview(chipSetsOf({ chips, variants }).map(matchersOf), data?.alerts ?? [], { editedId, chosen }),
     [chips, variants, chosen, data, editedId],
   )
-  const known = useKnownLabels(preview.sets)
+  const known = useKnownLabels(preview.sets, chosen !== undefined)
   const past = usePastAlerts((preview.sets.length === 1 && preview.sets[0]) || []).data
   return {
     name: names[0] ?? '',

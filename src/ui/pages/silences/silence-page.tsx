@@ -11,6 +11,7 @@ import { Fact } from '../../components/fact-list/fact-list.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { alertCountText } from '../../i18n/terms.ts'
 import { useMaySilence } from '../../identity/use-identity.ts'
+import { matcherInWords, suggestedHosts } from '../../silences/host-words.ts'
 import { SilenceComment } from '../../silences/silence-comment.tsx'
 import { SilenceNotFound } from '../../silences/silence-not-found.tsx'
 import { SuccessorLink } from '../../silences/successor-link.tsx'
@@ -56,6 +57,11 @@ function SilenceView({ item }: { readonly item: SilenceItem }) {
         <Link to="/silences" search={state === 'expired' ? { state: [state] } : {}}>{t`All silences`}</Link>
       </div>
       <SilenceDetails item={item} hasMatchers actions={maySilence && <Actions item={item} state={state} />}>
+        {item.matchers.filter(suggestedHosts).map((matcher) => (
+          <Fact key={String(matcher)} name={t`Hosts`}>
+            {matcherInWords(matcher, Number.POSITIVE_INFINITY)}
+          </Fact>
+        ))}
         <Fact name={t`Comment`}>
           <SilenceComment text={item.silence.comment} />
         </Fact>

@@ -9,6 +9,7 @@ import card from '../../../components/card/card.module.css'
 import { CardLine } from '../../../components/card/card-line.tsx'
 import { withBreaks } from '../../../components/text/with-breaks.tsx'
 import { alertCountText } from '../../../i18n/terms.ts'
+import { suggestedHosts } from '../../../silences/host-words.ts'
 import { lineMatchers } from '../../../silences/line-matchers.ts'
 import { Repetition } from '../../../silences/schedule-link.tsx'
 import { SilenceComment } from '../../../silences/silence-comment.tsx'
@@ -102,7 +103,7 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
         {isOpen && (
           <div className={classes.opened}>
             <AlertSummaryList alerts={alerts} />
-            <SilenceDetails item={item} hasMatchers={item.alternatives.length > 0} />
+            <SilenceDetails item={item} hasMatchers={item.alternatives.length > 0 || matchers.some(suggestedHosts)} />
           </div>
         )}
       </div>

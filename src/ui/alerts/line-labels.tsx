@@ -43,13 +43,20 @@ export function LabelTags({ labels, styles = {} }: Omit<LineLabelsProps, 'hasCol
   ))
 }
 
+interface TextAndTagsProps extends LineLabelsProps {
+  readonly text: string
+  readonly needed?: readonly string[]
+  /** Whether several alerts have this text. It then has no measured value, and keeps to one line on a phone. */
+  readonly isShared?: boolean
+}
+
 /** The right column of a line. The text is cut to make room for the tags named in `needed`, and partly for others. */
-export function TextAndTags(props: LineLabelsProps & { readonly text: string; readonly needed?: readonly string[] }) {
-  const { text, needed = [], labels, styles = {} } = props
+export function TextAndTags(props: TextAndTagsProps) {
+  const { text, needed = [], isShared = false, labels, styles = {} } = props
   const first = labels.filter(({ name }) => text !== '' && needed.includes(name))
   return (
     <>
-      <span className={classes.lead} hidden={text === ''} data-lead>
+      <span className={classes.lead} hidden={text === ''} data-wrapping={isShared ? undefined : ''}>
         <span title={text}>{text}</span>
         <LabelTags labels={first} styles={styles} />
       </span>

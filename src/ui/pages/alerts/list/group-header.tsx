@@ -78,6 +78,7 @@ export const GroupHeader = memo(function GroupHeader(props: GroupHeaderProps) {
             text={texts.header}
             labels={[...shared, ...comparison.sharedOthers]}
             needed={hosts}
+            isShared={!lone}
             styles={styles}
           />
         }

@@ -268,7 +268,11 @@ test('keyboard shortcuts, help and command palette', async () => {
   await page.keyboard.press('x')
   await page.keyboard.press('s')
   await expect
-    .poll(() => page.locator('form [data-invalid=false] > :first-child').allTextContents())
+    .poll(() =>
+      page
+        .locator('form [data-invalid=false] > :first-child')
+        .evaluateAll((chips) => chips.map((chip) => chip.ariaLabel ?? chip.textContent)),
+    )
     .toEqual(['alertname="DiskFull"', 'instance="db-7" or "db-9"', 'cluster="eu"', 'team="db"', 'severity="critical"'])
   await page.goBack()
   await linesOf(page).first().waitFor()

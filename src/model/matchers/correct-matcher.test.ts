@@ -42,6 +42,7 @@ test.each([
   ['address=~"10.0.1.*"', 'address=~"10\\\\.0\\\\.1\\\\..*"'],
   ['address=~"10\\\\.0\\\\.1\\\\..*"', undefined],
   ['instance=~"db-1"', 'instance=~"db-1:.*"'],
+  ['alertname=~"DiskFull|DiskFill"', undefined],
   ['customer="acme"', undefined],
 ])('%s', (typed, meant) => {
   expect(correctMatcher(parseMatcher(typed, 'fallback'), known)?.toString()).toBe(meant)

@@ -27,7 +27,9 @@ export function correctMatcher(matcher: Matcher, known: KnownLabels): Matcher | 
   if (onlyValues.length < 2) return correctWhole(matcher, known)
   const meant = onlyValues.flatMap((value) => {
     const corrected = correctWhole(new Matcher('=', name, value), known)
-    return (corrected?.name === name && corrected.onlyValues) || [value]
+    const values = corrected?.name === name ? corrected.onlyValues : undefined
+    // A value is no misspelling of another one in the same list.
+    return values?.every((each) => !onlyValues.includes(each)) ? values : [value]
   })
   const isSame = meant.join() === onlyValues.join()
   return isSame ? correctWhole(matcher, known) : matcherForValues('=', name, new Set(meant))

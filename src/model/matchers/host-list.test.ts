@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { randomNumbers } from '../../../test/support/random.ts'
 import { LabelSet } from '../labels/label-set.ts'
-import { exactValue, hostListMatcher, hostsFor, readHostList, splitValues } from './host-list.ts'
+import { exactValue, hostListMatcher, hostsFor, listOtherHosts, readHostList, splitValues } from './host-list.ts'
 import { Matcher, tryMatchAll } from './matcher.ts'
 
 const known = ['db-1.fra:9100', 'db-2:9100', 'db-3.fra:9100', 'db-3.ams:9100', 'WIN-1']
@@ -43,6 +43,14 @@ test.each([
   new Matcher('!=', 'instance', 'db-1'),
 ])('%s is no list of hosts', (matcher) => {
   expect(readHostList(matcher)).toBeUndefined()
+})
+
+test.each([
+  ['db-1(:[0-9]+)?', 'db-7([.:].+)?', true],
+  ['db-1([.:].+)?', String.raw`db-1\.fra:9100`, false],
+  ['db-1([.:].+)?', 'web-.*', false],
+])('%s and %s list other hosts: %s', (one, other, expected) => {
+  expect(listOtherHosts(pattern(one), pattern(other))).toBe(expected)
 })
 
 test('any list reads back, and covers what its hosts cover one by one', () => {

@@ -112,6 +112,13 @@ export function hostsFor(typed: readonly string[], known: Iterable<string>): rea
   })
 }
 
+/** Whether both matchers list hosts of one label, and have none in common. No alert can then match both. */
+export function listOtherHosts(one: Matcher, other: Matcher): boolean {
+  if (one === other || one.name !== other.name) return false
+  const [first, second] = [one, other].map((each) => readHostList(each)?.map(({ name }) => name.split(/[.:]/)[0]))
+  return first !== undefined && second !== undefined && new Set(first).isDisjointFrom(new Set(second))
+}
+
 /** Splits a text at its commas and line breaks. A value may contain spaces. */
 export function splitValues(text: string): readonly string[] {
   return [...new Set(text.split(/[,，\r\n]/).map((value) => value.trim()))].filter(Boolean)

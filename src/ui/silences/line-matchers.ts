@@ -1,6 +1,7 @@
 // Arranges the matchers of a silence as the labels of an alert's row are arranged. The function is pure.
 
 import { byImportance } from '../../model/labels/distinguishing-labels.ts'
+import type { ListedHost } from '../../model/matchers/host-list.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import { compareAlerts, type LineLabel } from '../alerts/alert-comparison.ts'
 import type { Labels } from '../filter/labels.ts'
@@ -16,8 +17,12 @@ export interface LineMatchers {
 
 /** @param annotations of an alert that the silence matches. Its text shows which label is its object */
 export function lineMatchers(matchers: readonly Matcher[], annotations: Labels = {}): LineMatchers {
-  const named = matchers.find(({ name, type }) => name === 'alertname' && !type.startsWith('!'))
   const positive = matchers.filter(({ type, value }) => !type.startsWith('!') && value !== '')
+  // An alert has to match all matchers of a label. Their hosts side by side would read as one list.
+  const isOnly = (matcher: Matcher): boolean => positive.every((each) => each === matcher || each.name !== matcher.name)
+  const hostsOf = (matcher: Matcher): readonly ListedHost[] => (isOnly(matcher) && suggestedHosts(matcher)) || []
+  const shownValue = (matcher: Matcher): string => valueText(matcher, hostsOf(matcher))
+  const named = matchers.find(({ name, type }) => name === 'alertname' && !type.startsWith('!'))
   const alert = { labels: Object.fromEntries(positive.map((each) => [each.name, shownValue(each)])), annotations }
   const { object, tags } = compareAlerts([alert], { title: { alertname: '' } }).rowOf(alert)
   const order = [...[...object, ...tags].map(({ name }) => name), ...byImportance(matchers.map(({ name }) => name))]
@@ -26,7 +31,7 @@ export function lineMatchers(matchers: readonly Matcher[], annotations: Labels =
     .toSorted((one, other) => order.indexOf(one.name) - order.indexOf(other.name))
   const inObject = (each: Matcher) => positive.includes(each) && object.find(({ name }) => name === each.name)
   const toLabel = (each: Matcher): LineLabel => {
-    const [operator, value] = [each.onlyValues || suggestedHosts(each) ? '=' : each.type, shownValue(each)]
+    const [operator, value] = [each.onlyValues || hostsOf(each).length > 0 ? '=' : each.type, shownValue(each)]
     const isNameOptional = !!named && operator === '=' && !!(inObject(each) || undefined)?.isNameOptional
     return { name: each.name, operator, value, short: value, isNameOptional }
   }
@@ -37,9 +42,8 @@ export function lineMatchers(matchers: readonly Matcher[], annotations: Labels =
   }
 }
 
-function shownValue(matcher: Matcher): string {
-  const { onlyValues, value } = matcher
-  const groups = hostGroups(suggestedHosts(matcher) ?? [])
-  if (groups.length > 0) return groups.flatMap(({ hosts }) => hosts.map(hostName)).join(', ')
-  return onlyValues?.map((each) => each || '""').join(', ') ?? (value || '""')
+function valueText({ onlyValues, value }: Matcher, hosts: readonly ListedHost[]): string {
+  const values = hosts.length > 0 ? hostGroups(hosts).flatMap((group) => group.hosts.map(hostName)) : onlyValues
+  // In quotes, a value with a comma does not look like two.
+  return values?.map((each) => (each === '' || each.includes(',') ? `"${each}"` : each)).join(', ') ?? (value || '""')
 }

@@ -3,6 +3,7 @@
 
 import { t } from '@lingui/core/macro'
 import type { WirePostableSilence, WireSilence } from '../../../api/v2/schema.ts'
+import { listOtherHosts } from '../../../model/matchers/host-list.ts'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { contradictoryLabel } from '../../../model/matchers/matcher-sets.ts'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
@@ -158,7 +159,8 @@ export function validateDraft(draft: SilenceDraft, { now, zone }: TimeContext): 
 
 function contradictionError(matchers: readonly Matcher[]): string | undefined {
   const isOpposite = (one: Matcher, other: Matcher): boolean =>
-    one.type === '=~' && other.type === '!~' && one.name === other.name && one.value === other.value
+    (one.type === '=~' && other.type === '!~' && one.name === other.name && one.value === other.value) ||
+    listOtherHosts(one, other)
   const name =
     contradictoryLabel(matchers) ?? matchers.find((one) => matchers.some((other) => isOpposite(one, other)))?.name
   return name && t`No alert can match all matchers of ${name}. Remove one of them.`

@@ -25,7 +25,7 @@ export function suggestHosts(matcher: Matcher, known: ReadonlyMap<string, unknow
   )
   const values = exact.flatMap(({ name }) => (known.has(name) ? name : splitValues(name)))
   if (values.length === 0) return undefined
-  const added = isHostLabel(matcher.name, known) ? hostsFor(values, known.keys()) : values.map(exactValue)
+  const added = isHostLabel(matcher.name, values, known) ? hostsFor(values, known.keys()) : values.map(exactValue)
   const suggestion = hostListMatcher(matcher.name, [...patterns, ...added])
   if (suggestion.equals(hostListMatcher(matcher.name, listed))) return undefined
   const coversMore = known.keys().some((value) => !matcher.matches(value) && suggestion.matches(value))
@@ -38,10 +38,12 @@ function withUnescapedDots({ type, value }: Matcher): readonly ListedHost[] | un
   return type === '=~' && values.every(parseHostAddress) ? values.map(exactValue) : undefined
 }
 
-function isHostLabel(name: string, known: ReadonlyMap<string, unknown>): boolean {
+function isHostLabel(name: string, typed: readonly string[], known: ReadonlyMap<string, unknown>): boolean {
   const hasPort = (value: string): boolean => !!parseHostAddress(value)?.port
   const hasDomain = (value: string): boolean => !!parseHostAddress(value)?.domain
   if (name === 'instance') return true
-  if (machineNames.includes(name)) return known.keys().some((value) => hasPort(value) || hasDomain(value))
+  const mayLackDomain = !typed.every(hasDomain)
+  if (machineNames.includes(name))
+    return known.keys().some((value) => hasPort(value) || (mayLackDomain && hasDomain(value)))
   return known.size > 0 && known.keys().every(hasPort)
 }

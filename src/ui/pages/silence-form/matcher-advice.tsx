@@ -112,8 +112,11 @@ function LabelQuestion({ word, vocabulary, chips, onChoose }: LabelQuestionProps
   const matchers = useMemo(() => matchersForTypedWords(word, vocabulary, matchersOf(chips)), [word, vocabulary, chips])
   return (
     <p className={classes.choices}>
+      {splitValues(word).some((value) => /[\s;]/.test(value)) && (
+        <strong>{t`Only commas and line breaks separate values.`}</strong>
+      )}
       {splitValues(word).length > 1
-        ? t`Which label has these values? Choose one, or type its name and = before the values.`
+        ? t`Which label has these values?`
         : t`Which label has the value ${word}? Choose one, or type its name and = before the value.`}
       {matchers.map((matcher) => (
         <Button key={String(matcher)} title={String(matcher).slice(0, 500)} onClick={() => onChoose(matcher)}>

@@ -87,7 +87,7 @@ const pictures: readonly Picture[] = [
       }
       await page.getByText('later', { exact: true }).click()
       await page.getByText('4 h', { exact: true }).click()
-      await page.getByRole('region', { name: 'Past alerts that it matches' }).waitFor()
+      await page.getByRole('region', { name: 'Matching past alerts' }).waitFor()
     },
   },
   {

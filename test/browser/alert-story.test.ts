@@ -56,7 +56,7 @@ test('from the question what would happen, to the history of the resolved alert'
 
   await fixture.fire({ labels, ends: -1 })
   await sink.waitFor(({ payload }) => payload.status === 'resolved')
-  await page.getByRole('link', { name: 'All history of this alert' }).click()
+  await page.getByRole('link', { name: 'Full history of this alert' }).click()
   await page.getByText('Only the alert DiskFull').waitFor()
   // Until the alert resolves, its group is flushed each second, and mostly there is nothing new.
   const story = page.getByRole('listitem').filter({ has: page.locator('time'), hasNotText: 'nothing had changed' })

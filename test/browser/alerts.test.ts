@@ -317,7 +317,7 @@ test.each([
   await page.getByRole('button', { name: 'Copy', exact: true }).waitFor()
   await page.getByText('Timeline and routes').click()
   // axe keeps the positions that it has measured, so nothing may arrive while it runs.
-  await page.getByText('Way through the routes').waitFor()
+  await page.getByText('Routing path').waitFor()
   await page.getByRole('search').waitFor()
   await page.evaluate(() => scrollTo(0, 0))
   expect(await seriousFaults(page)).toEqual([])
@@ -413,13 +413,13 @@ test('while the server is down the page keeps its data, and afterwards it marks 
   expect(await linesOf(page).count()).toBe(1)
 })
 
-test('while alerts are being refused, neither the page nor the wall says that all is quiet', async () => {
+test('while alerts are being rejected, neither the page nor the wall says that all is quiet', async () => {
   await using rejecting = await pageFixture({ configuration })
   using _ = setInterval(() => void rejecting.router.post('/api/v1/alerts', []).catch(() => undefined), 1000)
   await using list = await rejecting.open('/alerts')
   await using wall = await rejecting.open('/wall')
-  await list.page.getByRole('heading', { name: 'Alerts do not get in' }).waitFor()
-  await wall.page.getByText('alerts are being refused').waitFor()
+  await list.page.getByRole('heading', { name: 'Alerts are not getting through' }).waitFor()
+  await wall.page.getByText('alerts are being rejected').waitFor()
   for (const { page } of [list, wall]) expect(await page.getByText('All quiet').count()).toBe(0)
 })
 

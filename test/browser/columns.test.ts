@@ -106,7 +106,7 @@ test.for(['instance="cmp-2*"', 'instance=~"cmp-2*"'])('%s is offered as a wildca
 
 test('a preview has a name once, with the objects and the count', async () => {
   await using opened = await fixture.open('/silences/new?filter={alertname="LoginFails"}', wide)
-  const preview = opened.page.getByRole('region', { name: 'Alerts that it silences' })
+  const preview = opened.page.getByRole('region', { name: 'Alerts to be silenced' })
   expect(await preview.innerText()).toMatch(/^LoginFails\s+gate-., gate-.\s+2 alerts$/)
 })
 

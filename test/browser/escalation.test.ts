@@ -165,7 +165,7 @@ test('a page from before a handover is escalated after it, and then acknowledged
   await confirm.tap()
   await late.page.getByText(/^third at/).waitFor()
   await late.page.getByRole('dialog').getByRole('button', { name: 'Escalate' }).tap()
-  await late.page.getByText('you have paged no one').waitFor()
+  await late.page.getByText('so no one was paged').waitFor()
   await late.page.getByRole('button', { name: 'Close' }).tap()
   await paged().toEqual(['day', 'night', 'second'])
   expect(smtp.mails.at(-1)?.subject).toMatch(/^\[ESCALATED from night[\w-]* by /)

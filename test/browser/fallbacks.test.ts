@@ -36,7 +36,7 @@ test('the pages show who stands in, what waits for a digest, and which heartbeat
     })),
   )
   await page.getByText('operations has been standing in since').waitFor()
-  await page.getByText('2 alerts wait for the digest').waitFor()
+  await page.getByText('2 alerts are waiting for the digest').waitFor()
   await page.getByRole('row', { name: /backup.*missing/ }).waitFor()
   await page.getByRole('row', { name: /prometheus.*ago/ }).waitFor()
   await page.getByRole('row', { name: /From this server.*ECONNREFUSED/ }).waitFor()
@@ -46,7 +46,7 @@ test('the pages show who stands in, what waits for a digest, and which heartbeat
   await page.getByRole('link', { name: 'History of operations' }).click()
   await page.getByText(', the fallback for pager, was notified').waitFor()
   await page.getByRole('link', { name: /^Alerts/ }).click()
-  await page.getByText('operations stands in').waitFor()
+  await page.getByText('operations is standing in').waitFor()
   await page.getByRole('link', { name: 'Status 1 failing receiver' }).waitFor()
   expect(await page.getByText('is failing').count()).toBe(1)
   expect(await accessibilityFaults(page)).toEqual([])

@@ -27,7 +27,7 @@ test('the list begins with the most severe groups, and loads others when the use
   const { page } = opened
   const requests: string[] = []
   page.on('request', (request) => requests.push(request.url()))
-  await page.getByText('The list has the first 25 of 200 groups.').waitFor({ state: 'attached' })
+  await page.getByText('Showing the first 25 of 200 groups.').waitFor({ state: 'attached' })
   // All numbers are about all alerts.
   await expect.poll(() => page.title()).toBe('(6000) Alerts · Tocsin')
   await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Alerts 6,000' }).waitFor()
@@ -42,7 +42,7 @@ test('the list begins with the most severe groups, and loads others when the use
 
   await page.keyboard.press('End')
   await page.getByRole('button', { name: 'Show more', exact: true }).click()
-  await page.getByText('The list has the first 48 of 200 groups.').waitFor({ state: 'attached' })
+  await page.getByText('Showing the first 48 of 200 groups.').waitFor({ state: 'attached' })
 
   await page.goto(`${fixture.router.url}/#/alerts?filter={instance="host-5999:9100"}`)
   await page.getByText('Something is wrong on host-5999').waitFor()
@@ -65,7 +65,7 @@ test('the overview and a grouping by labels count all alerts', async () => {
     .poll(() => page.locator('[data-index="0"]').innerText())
     .toMatch(/500 critical\s*1,000 warning\s*500 info/)
   await page.getByRole('button', { name: 'Show 1,995 more' }).first().waitFor()
-  await chooseInView(page, 'Counts of labels')
+  await chooseInView(page, 'Label counts')
   await page.getByRole('button', { name: 'postgres 2,000' }).waitFor()
 })
 

@@ -16,7 +16,7 @@ beforeAll(async () => {
 
 afterAll(() => fixture?.[Symbol.asyncDispose]())
 
-const bannerOf = (page: Page) => page.getByText('A part of this page could not be loaded.')
+const bannerOf = (page: Page) => page.getByText('Part of this page could not be loaded.')
 
 test('the alerts stay on the screen without any of the parts, which follow when the server is back', async () => {
   // On a phone, each line has a menu that is loaded on demand.
@@ -36,7 +36,7 @@ test('the alerts stay on the screen without any of the parts, which follow when 
   await page.evaluate(() => location.assign('#/alerts?filter={alertname=~"D[a-z]+Full"}'))
   await alert.waitFor()
   await page.clock.runFor(3000)
-  expect(await page.getByText('This page has failed.').count()).toBe(0)
+  expect(await page.getByText('This page ran into an error.').count()).toBe(0)
 
   await page.unrouteAll()
   await page.clock.runFor(3000)

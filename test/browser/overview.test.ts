@@ -48,7 +48,7 @@ test('severities and labels have counts, and a click filters or excludes', async
   await page.goBack()
   await overview.getByRole('button', { name: '1 other' }).click({ modifiers: ['Shift'] })
   await expect.poll(() => hash(page)).toBe('#/alerts?filter={severity!=""}')
-  await chooseInView(page, 'Counts of labels')
+  await chooseInView(page, 'Label counts')
   await overview.getByRole('button', { name: 'us 1' }).click({ modifiers: ['Shift'] })
   await expect.poll(() => hash(page)).toBe('#/alerts?filter={severity!="",cluster!="us"}')
   // The panel is still open after the next visit.
@@ -110,7 +110,7 @@ test('a chart of the last day leads to what happened in an hour', async () => {
   await using opened = await fixture.open('/alerts?filter={cluster="eu"}')
   const { page } = opened
   await chooseInView(page, 'Chart of the last day')
-  const chart = page.getByRole('navigation', { name: 'New alerts of the last 24 hours' })
+  const chart = page.getByRole('navigation', { name: 'New alerts in the last 24 hours' })
   await expect
     .poll(async () => (await page.getByRole('figure').innerText()).replace(/\s+/g, ' '))
     .toMatch(/^New alerts per hour critical 2 0 (\d\d:\d\d ){6}now$/)

@@ -298,7 +298,7 @@ test('an alert that begins to fire meanwhile is not silenced unseen', async () =
   await page.route(/\/groups\?window=/, (route) => route.fulfill({ json: shared }))
   await fixture.fire(late('d'))
   await submit().click()
-  await page.getByText('1 more alert has begun to fire').waitFor()
+  await page.getByText('1 more matching alert has started firing').waitFor()
   expect(await made()).toEqual([])
   await page.getByRole('button', { name: 'Silence 4 alerts' }).click()
   await page.getByText('Silenced 4 alerts').waitFor()

@@ -23,7 +23,10 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
   await using opened = await fixture.open('/history')
   const { page } = opened
   await page.getByRole('link', { name: 'Noise report' }).click()
-  await page.getByRole('article', { name: alertname }).getByText('No advice: this may have been one incident').waitFor()
+  await page
+    .getByRole('article', { name: alertname })
+    .getByText('No advice: this may have been a single incident')
+    .waitFor()
   const [days, hours] = await page.getByRole('figure').allInnerTexts()
   expect(days).toMatch(/by day\s+\d\s+0\s.*[A-Z][a-z]{2} \d+/s)
   expect(hours).toMatch(/of the week\s+1/)

@@ -86,7 +86,7 @@ test('the line, the form and Expire say that a silence repeats', async () => {
     .getByRole('link', { name: /^Edit / })
     .first()
     .click()
-  await page.getByText(/only to this one time.*Sat at 22:00/).waitFor()
+  await page.getByText(/only this occurrence.*Sat at 22:00/).waitFor()
   await page.goBack()
   await page
     .getByRole('button', { name: /^Expire / })

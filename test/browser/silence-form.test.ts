@@ -105,7 +105,7 @@ describe('a new silence', () => {
   test.each([
     ['{alertname=~".+"}', /Silences all 18 firing alerts/, /every alert/],
     ['{alertname="Lag"}', /Silences 12 of 18 firing alerts/, /67 % of all firing alerts/],
-    ['{alertname="Dsik"}', /Nothing that it matches fires now/, /Check the spelling of alertname="Dsik"/],
+    ['{alertname="Dsik"}', /No firing alerts match/, /Check the spelling of alertname="Dsik"/],
   ])('warns about %s', async (filter, sentence, warning) => {
     await using opened = await fixture.open(`/silences/new?filter=${filter}`)
     await preview(opened.page).getByText(sentence).waitFor()
@@ -326,14 +326,14 @@ describe('an existing silence', () => {
 
 describe('failures', () => {
   test.each([
-    [{ status: 401, body: '' }, /The login has expired.*Sign in in another tab.*Your input is kept/],
+    [{ status: 401, body: '' }, /Your session has expired.*Sign in using another tab.*Your input has been kept/],
     [{ status: 500, body: '"disk full"' }, /The server could not store the change: disk full/],
     [
       { status: 400, body: '"invalid silence: too large"' },
       /The server rejected the change: invalid silence: too large/,
     ],
-    [{ status: 200, body: '<html>Sign in</html>', contentType: 'text/html' }, /The login has expired/],
-    ['abort', /The connection to the server failed. Try again: nothing is saved twice/],
+    [{ status: 200, body: '<html>Sign in</html>', contentType: 'text/html' }, /Your session has expired/],
+    ['abort', /The connection to the server failed. Try again: nothing will be saved twice/],
   ] as const)('%j: explains the failure and keeps the input', async (answer, words) => {
     await using opened = await fixture.open('/silences/new?filter={alertname="Disk"}')
     const { page } = opened

@@ -90,7 +90,7 @@ test('when the pod becomes a pattern, the preview offers to remove the uid', asy
 test("a group's silence covers the pod that replaces one of its pods, and the form says so", async () => {
   await using opened = await fixture.open('/alerts?filter={alertname="CrashLooping"}')
   await opened.page.getByRole('link', { name: 'Silence 5', exact: true }).click()
-  await opened.page.getByText('later alerts that match, even with another pod').waitFor()
+  await opened.page.getByText('future alerts that match, even with a different pod').waitFor()
   await save(opened.page, 'the group')
   const next = { alertname: 'CrashLooping', namespace: 'shop', pod: 'cart-9', uid: 'u9' }
   expect(await areSilenced(next, { ...next, namespace: 'bank' })).toEqual([true, false])
@@ -111,7 +111,7 @@ test('after a search for a host, one click covers all of its alerts and keeps th
   await areSilenced(on('win-1.corp:9182', 'Cpu'), on('win-12.corp:9182', 'Cpu'))
   await using opened = await fixture.open('/alerts?search=win-1&filter={env="prod"}')
   await opened.page.getByRole('link', { name: 'Silence these 2' }).click()
-  await opened.page.getByRole('button', { name: 'All alerts of the instance win-1' }).click()
+  await opened.page.getByRole('button', { name: 'All alerts for instance win-1' }).click()
   await save(opened.page, 'a reboot')
   const later = [on('win-1.corp:4000'), on('win-1'), on('win-12.corp:9182'), on('win-1', 'Rebooted', 'test')]
   expect(await areSilenced(...later)).toEqual([true, true, false, false])
@@ -156,6 +156,6 @@ test('a planned silence is in the same list, and an extended one keeps its place
   expect(await page.getByRole('listitem').first().getByText('switch').count()).toBe(1)
 
   await page.getByRole('link', { name: 'Calendar' }).click()
-  await page.getByText('Silences that last for days: 1').waitFor()
+  await page.getByText('Multi-day silences: 1').waitFor()
   expect(await page.getByText('a-4').count()).toBe(0)
 })

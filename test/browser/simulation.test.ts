@@ -82,7 +82,7 @@ test('the editor completes keys, marks errors where they are, and asks before it
   await expect.poll(() => page.getByRole('list', { name: 'Routes' }).innerText()).toMatch(/7\s?h/)
   await Promise.all([page.waitForEvent('dialog'), page.getByRole('link', { name: 'Status' }).click()])
   expect(await editorOf(page).innerText()).toContain('repeat_interval: 7h')
-  expect(opened.complaints).toEqual([expect.stringContaining('discard the edited configuration?')])
+  expect(opened.complaints).toEqual([expect.stringContaining('discard your edits to the configuration?')])
 })
 
 test.each([

@@ -137,7 +137,7 @@ test('a cluster port that goes around the logins causes a warning', async () => 
     flags: [`--web.config.file=${webFile}`, `--cluster.listen-address=127.0.0.1:${await freePort()}`],
   })
   await using opened = await openPage(browser, `${secured.url}/#/status`, { extraHTTPHeaders: { 'X-User': 'ada' } })
-  await opened.page.getByRole('heading', { name: 'The cluster port needs no login' }).waitFor()
+  await opened.page.getByRole('heading', { name: 'The cluster port has no authentication' }).waitFor()
   expect(await seriousFaults(opened.page)).toEqual([])
 })
 

@@ -94,7 +94,7 @@ test('the user saves a view in the browser, exports, deletes and imports it', as
   await expect.poll(() => page.getByText('Warnings', { exact: true }).count()).toBe(0)
   const file = page.locator('input[type=file]')
   await file.setInputFiles({ name: 'views.json', mimeType: 'application/json', buffer: Buffer.from('nonsense') })
-  await page.getByText('The file contains no JSON.').waitFor()
+  await page.getByText('The file is not valid JSON.').waitFor()
   await file.setInputFiles({ name: 'views.json', mimeType: 'application/json', buffer: exported })
   await page.getByRole('button', { name: 'Delete Warnings' }).waitFor()
   expect(opened.complaints).toEqual([])

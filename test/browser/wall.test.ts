@@ -112,7 +112,7 @@ test('loads again after an error in the page', async () => {
   await page.route('**/api/tocsin/v1/groups?*', (route) => route.fulfill({ json: { groups: 1, alerts: 1 } }))
   await page.clock.install()
   await page.reload()
-  await page.getByText('This page has failed.').waitFor()
+  await page.getByText('This page ran into an error.').waitFor()
   await page.unroute('**/api/tocsin/v1/groups?*')
   await page.clock.runFor(10_000)
   await page.getByRole('listitem').first().waitFor()

@@ -165,7 +165,7 @@ async function expectNoPage(prometheus: Awaited<ReturnType<Site['monitor']>>, ru
 const drills: Record<ConditionName, Drill> = {
   TocsinConfigurationsDiffer: {
     servers: 2,
-    heading: 'These replicas have another configuration',
+    heading: 'These replicas have a different configuration',
     async cause(site) {
       writeFileSync(site.configFile, site.config.replace('[alertname]', '[alertname, team]'))
       return (await site.startCluster())[0]!
@@ -182,7 +182,7 @@ const drills: Record<ConditionName, Drill> = {
   },
   TocsinClockWrong: {
     servers: 3,
-    heading: 'The clock of this machine is wrong',
+    heading: "This machine's clock is wrong",
     async cause(site) {
       const [library] = globSync('/usr/lib/*/faketime/libfaketimeMT.so.1')
       const ahead = ['env', `LD_PRELOAD=${library}`, 'FAKETIME=+600', 'FAKETIME_DONT_FAKE_MONOTONIC=1']
@@ -190,7 +190,7 @@ const drills: Record<ConditionName, Drill> = {
     },
   },
   TocsinKubernetesRequestsFailing: {
-    heading: 'Requests to Kubernetes fail',
+    heading: 'Requests to Kubernetes are failing',
     async cause(site) {
       const kubeconfig = await site.scratch.write(
         'kubeconfig',
@@ -203,15 +203,15 @@ contexts: [{ name: test, context: { cluster: test, user: test, namespace: monito
     },
   },
   TocsinEngineDown: {
-    heading: 'The engine of the cluster cannot be used',
+    heading: 'The cluster engine is unavailable',
     cause: async (site) => site.start([`--cluster.engine=redis://127.0.0.1:${await freePort()}`]),
   },
   TocsinAlertsRefused: {
-    heading: 'Alerts are being refused',
+    heading: 'Alerts are being rejected',
     cause: keepDoing((router) => router.post('/wrong-prefix/api/v2/alerts', [])),
   },
   TocsinAlertsArriveEnded: {
-    heading: 'The clocks of this server and of a client differ',
+    heading: "A client's clock differs from this server's",
     cause: keepDoing((router) => {
       const times = { startsAt: '2020-01-01T00:00:00Z', endsAt: new Date(Date.now() - 600_000) }
       return fire(router, 'Late', { ...times, generatorURL: 'http://prometheus.example/graph' })
@@ -242,9 +242,9 @@ contexts: [{ name: test, context: { cluster: test, user: test, namespace: monito
       return site.start()
     },
   },
-  TocsinNotificationsFailing: { heading: 'Notifications fail', cause: keepFiring('refusing') },
+  TocsinNotificationsFailing: { heading: 'Notifications are failing', cause: keepFiring('refusing') },
   TocsinDeadLetters: { heading: 'Notifications were not delivered', cause: keepFiring('refusing') },
-  TocsinFallbackActive: { heading: 'A fallback stands in', cause: keepFiring('replaced') },
+  TocsinFallbackActive: { heading: 'A fallback is standing in', cause: keepFiring('replaced') },
   TocsinScheduleFailing: {
     heading: 'Schedules cannot create their silences',
     async cause(site) {

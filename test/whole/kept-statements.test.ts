@@ -40,6 +40,6 @@ test('the history says that an alert has ended within group_wait', async () => {
     ],
   })
   expect(trace.histories[0]?.map(({ text }) => text)).toContainEqual(
-    expect.stringContaining('had ended before group_wait had passed'),
+    expect.stringContaining('resolved before group_wait elapsed'),
   )
 })

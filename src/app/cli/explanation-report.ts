@@ -27,7 +27,7 @@ export function explanationReport(explanation: WireExplanation, withLocalTimes: 
     outcomeLines(explanation, printable),
     [
       ...notes,
-      ...(flapping === undefined ? [] : [`It is flapping: it began to fire ${flapping} times within an hour.`]),
+      ...(flapping === undefined ? [] : [`It is flapping: it started firing ${flapping} times within an hour.`]),
     ].map(printable),
     routes === undefined
       ? []

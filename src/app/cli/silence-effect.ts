@@ -17,12 +17,12 @@ export async function describeEffect(api: ApiClient, matchers: readonly Matcher[
 
 async function describeMatches(api: ApiClient, matchers: readonly Matcher[]): Promise<string> {
   const { length } = await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', filterOf(matchers))
-  if (length > 0) return `The silence matches ${length} of the alerts that fire now.`
+  if (length > 0) return `The silence matches ${length} of the currently firing alerts.`
   // The history may be off, and Alertmanager has none.
   const past = await api
     .get<WirePastAlerts>('api/tocsin/v1/history/alerts', { key: 'count' }, filterOf(matchers))
     .catch(() => undefined)
-  const none = 'The silence matches no alert that fires now.'
+  const none = 'The silence matches no firing alerts.'
   if (past === undefined || past.count === 0) return none
   const sent = past.receivers.length === 0 ? '' : `, sent to ${singleLine(past.receivers.join(', '))}`
   return `${none} It matches ${past.isPartial ? 'at least ' : ''}${past.count} of the alerts in the history${sent}.`
@@ -31,7 +31,7 @@ async function describeMatches(api: ApiClient, matchers: readonly Matcher[]): Pr
 async function findSlips(api: ApiClient, matchers: readonly Matcher[]): Promise<readonly string[]> {
   const label = contradictoryLabel(matchers)
   if (label !== undefined)
-    return [`No alert can match all matchers of ${label}. For several values, write ${label}=~'a|b'.`]
+    return [`No alert can satisfy all matchers for ${label}. For several values, write ${label}=~'a|b'.`]
   const known = await knownLabels(api, matchers)
   return matchers.flatMap((matcher) => {
     const meant = correctMatcher(matcher, known)

@@ -63,7 +63,7 @@ export function deadLettersFeature({ logger, coordinator, options, ...needs }: N
           fields: letters.length > 0 ? { deadLetters: letters.map(wireDeadLetter) } : {},
           sentences: letters.map(
             ({ id, integration }) =>
-              `What ${targetLabel(integration.receiver, integration)} has not accepted is kept as the dead letter ${id}.`,
+              `The notification that ${targetLabel(integration.receiver, integration)} did not accept is kept as dead letter ${id}.`,
           ),
         }
       },

@@ -27,10 +27,10 @@ export function explainEscalation(
     if (steps.length === 0) return []
     if (group && state?.isStopped === false) return caveats(state, group.waits)
     if (state === undefined)
-      return `While it fires unacknowledged, it goes ${listed(steps.map(waitText))}, counted from when ${route.receiver} is first due to be notified.`
+      return `Unless acknowledged, it escalates ${listed(steps.map(waitText))}, counting from when ${route.receiver} is first due to be notified.`
     const isAnswered = group?.waits.progressOf(state.alert)?.answer !== undefined
     if (!isAnswered && state.awaited.length === 0) return []
-    return `Its escalation from ${route.receiver} is stopped. Once it is neither acknowledged nor suppressed, it goes ${listed((isAnswered ? steps : state.awaited).map(waitText))} at the latest.`
+    return `Its escalation from ${route.receiver} is stopped. Once it is neither acknowledged nor suppressed, it escalates ${listed((isAnswered ? steps : state.awaited).map(waitText))} at the latest.`
   }
   const routes = matchRoutes(coordinator.config.route, labels)
   // The shifts that are off duty would all say the same.
@@ -43,11 +43,11 @@ function caveats({ alert, from, awaited, offDutyAt }: EscalatingAlert, waits: Gr
   const sentences: string[] = []
   if (timed.length > 0 && waits.unanswered.size > 1 && waits.progressOf(alert)?.since !== waits.wait.since)
     sentences.push(
-      `Its group has waited longer at ${from}, so an answer to another alert of the group may delay the steps.`,
+      `Its group has waited longer at ${from}, so a response to another alert in the group may delay the steps.`,
     )
   if (offDutyAt !== undefined)
     sentences.push(
-      `The route to ${from} goes off duty at ${isoTime(offDutyAt)}, before it escalates ${listed(cut.map(({ receiver }) => receiver))}. A route that takes over begins its own steps then.`,
+      `The route to ${from} goes off duty at ${isoTime(offDutyAt)}, before it escalates ${listed(cut.map(({ receiver }) => receiver))}. A route that takes over then starts its own steps.`,
     )
   return sentences
 }

@@ -68,8 +68,8 @@ export async function explainLive(
 
 function unconfirmedSentence(alert: Alert, { isWaiting }: LiveContext): string {
   const [since, until] = [alert.updatedAt, alert.endsAt].map(({ at }) => isoTime(at))
-  const effect = isWaiting ? 'causes no notification' : 'is not repeated'
-  return `The alert is unconfirmed: it has not been resent since ${since}. Until it is, it ${effect}. Without a resend, it resolves at ${until}.`
+  const effect = isWaiting ? 'causes no notification' : 'causes no reminder'
+  return `The alert is unconfirmed: it has not been resent since ${since}. Until it is resent, it ${effect}. Without a resend, it resolves at ${until}.`
 }
 
 /** See `StartupGracePeriod`. */

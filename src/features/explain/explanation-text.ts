@@ -19,7 +19,7 @@ export function alertSentences({ state, endedAt, assumes, gaps = [] }: AlertFact
     ended: [endedAt === undefined ? 'The alert has ended.' : `The alert ended at ${endedAt}.`],
     absent: [assumes === undefined ? 'The history has no such alert at that time.' : 'There is no such alert.'],
     'not running': [],
-    unknown: ['The state of the alert at that time is not known, because the history is incomplete.'],
+    unknown: ["The alert's state at that time is unknown, because the history is incomplete."],
   }
   const premises = { 'keeps firing': 'If it keeps firing, and nothing else changes:', fires: 'If it fired:' }
   return [...states[state], ...gaps.map(gapText), ...(assumes === undefined ? [] : [premises[assumes]])]
@@ -61,7 +61,7 @@ export function refusedPartsSummary(labels: LabelSet, parts: readonly PartStatus
     .slice(0, maxParts)
     .map(
       ({ name, inForce }) =>
-        `The part ${name} was refused, so ${inForce === 'none' ? 'nothing of it' : 'its last good version'} is in force.`,
+        `The part ${name} was rejected, so ${inForce === 'none' ? 'none of it' : 'its last good version'} is in effect.`,
     )
 }
 
@@ -72,5 +72,5 @@ export function missedInhibitionText(labels: LabelSet, { source, differing }: Mi
     (name) => `${name} is ${valueIn(labels, name)} here, and ${valueIn(source, name)} there`,
   )
   const name = source.get('alertname') || 'A source'
-  return `${name} fires, but does not inhibit this alert because of its rule's equal: ${differences.join('; ')}.`
+  return `${name} is firing, but does not inhibit this alert because of its rule's equal: ${differences.join('; ')}.`
 }

@@ -38,7 +38,7 @@ const states: Readonly<Record<string, string>> = {
 } satisfies Record<Outcome['state'] | Exclude<StopReason, 'duplicate'>, string>
 
 const causes: Readonly<Record<NonNullable<Outcome['cause']>, string>> = {
-  'ended too soon': t`the alert ended before the next notification of its group`,
+  'ended too soon': t`the alert ended before its group's next notification`,
   'arrived ended': t`the alert had ended when it arrived`,
   failed: t`the alert ended before an attempt succeeded`,
   'no send_resolved': t`no resolved notification is sent, because send_resolved is false`,
@@ -47,7 +47,7 @@ const causes: Readonly<Record<NonNullable<Outcome['cause']>, string>> = {
   'records missing': t`the history is incomplete`,
   'failing now': t`it depends on when the receiver answers`,
   'rate limit': t`it depends on the rate limit`,
-  returned: t`the receiver still has the alert as firing, from an earlier outage whose end was not sent`,
+  returned: t`the receiver still sees the alert as firing, from an earlier outage whose resolution was not sent`,
   unconfirmed: t`for the alert to be resent`,
 }
 
@@ -68,19 +68,19 @@ export function outcomeCells(outcome: Outcome, file: string | undefined): Outcom
     cause === 'left out' && state === 'notified'
       ? t`a later message had no room for its resolution`
       : cause && causes[cause],
-    state === 'waiting' && outcome.next === undefined && !cause && t`for the next notification of its group`,
+    state === 'waiting' && outcome.next === undefined && !cause && t`for its group's next notification`,
     error !== undefined && (state === 'failing' || cause === 'failed' ? error : t`the last attempt failed: ${error}`),
     notifiedAt !== undefined && (state !== 'notified' || outcome.at === undefined) && t`notified at ${notifiedAt}`,
     outcome.missing,
     outcome.isInDigest && t`in a digest`,
     sender !== undefined && t`sent by ${member}`,
-    outcome.isAcknowledged && t`not repeated while its group is acknowledged`,
+    outcome.isAcknowledged && t`no reminders while its group is acknowledged`,
   ]
   return {
     target: fallbackFor === undefined ? target : t`${target}, fallback for ${fallbackFor}`,
     state:
       state === 'notified' && outcome.missing !== undefined
-        ? t`notified in part`
+        ? t`partly notified`
         : (states[state === 'suppressed' && suppression ? suppression.reason : state] ?? state),
     details: details.filter((text) => typeof text === 'string'),
     next: nextText(outcome),
@@ -90,8 +90,8 @@ export function outcomeCells(outcome: Outcome, file: string | undefined): Outcom
 /** Says why the history knows nothing about a time. */
 export function gapSentence({ cause, from = '', to }: WireGap): string {
   if (cause === 'stopped') return t`The server was not running from ${from} to ${to}.`
-  if (cause === 'dropped') return t`The history lacks entries from before ${to}.`
-  return t`The server ended without a shutdown, and started again at ${to}.`
+  if (cause === 'dropped') return t`The history is missing entries from before ${to}.`
+  return t`The server stopped without a clean shutdown, and started again at ${to}.`
 }
 
 /** Like `gapSentence`, for times that are shown without seconds. Both ends of a short gap would look the same. */
@@ -105,14 +105,14 @@ function nextText({ next }: Outcome): string {
   if (next === undefined) return ''
   const { event, at } = next
   const member = instanceText(next.member)
-  if (event === 'turn') return t`${member} notifies, or else this one`
+  if (event === 'turn') return t`${member} will notify; if it does not, this replica will`
   if (event === 'attempt') return at === undefined ? t`attempt as soon as possible` : t`attempt at ${at}`
   if (event === 'digest') return at === undefined ? t`digest as soon as possible` : t`digest at ${at}`
   if (at === undefined) return t`notification with the next flush`
   if (event === 'escalation') return t`notification at ${at}, unless this alert is acknowledged or suppressed`
   if (event === 'fallback') return t`notification at ${at}, unless the failing receiver recovers`
   if (event === 'end') return t`resolved notification at ${at}`
-  return event === 'repetition' ? t`repetition at ${at}` : t`notification at ${at}`
+  return event === 'repetition' ? t`reminder at ${at}` : t`notification at ${at}`
 }
 
 function suppressionText(suppression: WireSuppression, file: string | undefined): string {
@@ -129,14 +129,13 @@ function suppressionText(suppression: WireSuppression, file: string | undefined)
     const isInFile = file !== undefined && rule.part === undefined
     const place = isInFile ? `${file}:${rule.line}` : formatOrigin(rule)
     const cause = isInFile
-      ? t`by ${source} through the rule ${name}at ${place}`
-      : t`by ${source} through the rule ${name}in ${place}`
+      ? t`by ${source} via the rule ${name}at ${place}`
+      : t`by ${source} via the rule ${name}in ${place}`
     const absent = suppression.absentLabels?.join(', ')
     return absent === undefined ? cause : t`${cause}, because both alerts lack ${absent}, which counts as equal`
   }
   if (reason !== 'muted' && reason !== 'inactive') return names
-  const interval =
-    reason === 'muted' ? t`by the time interval ${names}` : t`outside of the active time intervals ${names}`
+  const interval = reason === 'muted' ? t`by the time interval ${names}` : t`outside the active time intervals ${names}`
   return until === undefined ? interval : t`${interval} until ${until}`
 }
 

@@ -34,11 +34,11 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
     case 'alert firing':
       return t`The alert started firing.`
     case 'alert changed':
-      return t`The annotations of the alert changed.`
+      return t`The alert's annotations changed.`
     case 'alert resolved':
       return entry.hasArrivedEnded ? t`The alert arrived as resolved.` : t`The alert resolved.`
     case 'alert expired':
-      return t`The alert ended, because no client sent it again.`
+      return t`The alert timed out, because no client resent it.`
     case 'alert acknowledged':
       return acknowledgedText(entry)
     case 'acknowledgement ended':
@@ -49,14 +49,14 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
       return comment ? t`${someone} escalated to ${receiver}: ${comment}` : t`${someone} escalated to ${receiver}.`
     case 'override created':
       return comment
-        ? t`${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}: ${comment}`
-        : t`${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}.`
+        ? t`${createdBy} assigned ${replacedBy} to cover for ${receiver} from ${startsAt} until ${endsAt}: ${comment}`
+        : t`${createdBy} assigned ${replacedBy} to cover for ${receiver} from ${startsAt} until ${endsAt}.`
     case 'override removed':
-      return t`${someone} removed the override in which ${replacedBy} replaces ${receiver}.`
+      return t`${someone} removed the override in which ${replacedBy} covers for ${receiver}.`
     case 'shift began':
-      return t`${receiver} came on call in the rota ${rota}.`
+      return t`${receiver} went on call for the ${rota} rota.`
     case 'dead letter resent':
-      return t`${someone} asked to send a dead letter to ${target} again.`
+      return t`${someone} asked to resend a dead letter to ${target}.`
     case 'dead letter discarded':
       return t`${someone} discarded a dead letter for ${target}.`
     case 'receiver tested':
@@ -71,9 +71,9 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
       return t`${receiver} was not notified: ${causeText(reason, (entry.byNames ?? by).join(', '))}.`
     case 'notification unnecessary':
       if (reason === endedUnsent.first)
-        return t`${target} was not notified, because the alerts had ended before group_wait had passed.`
+        return t`${target} was not notified, because the alerts resolved before group_wait elapsed.`
       if (reason === endedUnsent.later)
-        return t`${target} was not notified, because the alerts had ended before any of them was sent.`
+        return t`${target} was not notified, because the alerts resolved before any of them was sent.`
       if (reason === 'acknowledged')
         return t`${target} was not notified again, because all firing alerts were acknowledged.`
       return reason === sentByOther
@@ -81,11 +81,11 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
         : t`${target} was not notified again, because nothing had changed and the repeat interval had not elapsed.`
     case 'notification sent': {
       if (entry.isSentByOther) return t`${target} was notified by ${instanceText(by[0])}.`
-      if (error !== '') return t`${target} was notified only in part${error}`
+      if (error !== '') return t`${target} was only partly notified${error}`
       const sent = t`${target} was notified: ${reasonText(reason)}.`
       return insteadOf === undefined
         ? sent
-        : t`${sent} It was the turn of ${instanceText(insteadOf)}, which had not notified.`
+        : t`${sent} It was the turn of ${instanceText(insteadOf)}, which had not sent it.`
     }
     case 'alerts left out':
       return t`The message to ${target} had no room for these alerts, because of max_alerts or a size limit.`
@@ -94,13 +94,13 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
     case 'notice queued':
       return t`Tocsin queued a notice for ${receiver}.`
     case 'fallback started':
-      return t`${fallback} began to stand in for ${receiver}, which had not accepted a notification in time.`
+      return t`${fallback} started standing in for ${receiver}, which had not accepted a notification in time.`
     case 'fallback ended':
       return t`${fallback} stopped standing in for ${receiver}.`
     case 'end not sent':
       return t`${target} got no resolved notification, because it has send_resolved: false.`
     case 'attempt unanswered':
-      return t`An attempt to notify ${target} began, and had no answer for 10 seconds.`
+      return t`An attempt to notify ${target} got no response within 10 seconds.`
     case 'attempt failed':
       return t`${plural(times, { one: 'An attempt', other: '# attempts' })} to notify ${target} failed${error}`
     case 'notification failed':
@@ -108,7 +108,7 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
     case 'schedule created':
       return t`${createdBy} created a schedule: ${comment}`
     case 'schedule changed':
-      return t`${someone} changed a schedule of ${createdBy}: ${comment}`
+      return t`${someone} changed a schedule created by ${createdBy}: ${comment}`
     case 'schedule deleted':
       return t`${someone} deleted a schedule: ${comment}`
     case 'schedule skipped':
@@ -116,26 +116,26 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
     case 'schedule restored':
       return t`${someone} restored the occurrence at ${startsAt}: ${comment}`
     case 'schedule failed':
-      return t`A schedule of ${createdBy} could not create its silences${error}`
+      return t`A schedule by ${createdBy} could not create its silences${error}`
     case 'silence created':
-      if (schedule !== undefined) return t`A schedule of ${createdBy} created a silence${override}: ${comment}`
+      if (schedule !== undefined) return t`A schedule by ${createdBy} created a silence${override}: ${comment}`
       if (entry.replaces !== undefined)
-        return t`${someone} replaced a silence of ${changeText(entry)}${override}: ${comment}`
+        return t`${someone} replaced a silence created by ${changeText(entry)}${override}: ${comment}`
       if (author !== undefined && author !== createdBy)
         return t`${someone} created a silence for ${createdBy}${override}: ${comment}`
       return t`${createdBy} created a silence${override}: ${comment}`
     case 'silence changed':
-      return t`${someone} changed a silence of ${changeText(entry)}${override}: ${comment}`
+      return t`${someone} changed a silence created by ${changeText(entry)}${override}: ${comment}`
     case 'silence expired':
       if (idleFor !== undefined)
-        return t`A silence of ${createdBy} expired, because no alert had matched it for ${idleFor}: ${comment}`
+        return t`A silence created by ${createdBy} expired, because no alert had matched it for ${idleFor}: ${comment}`
       return author === undefined
-        ? t`A silence of ${createdBy} expired: ${comment}`
-        : t`${someone} expired a silence of ${createdBy}: ${comment}`
+        ? t`A silence created by ${createdBy} expired: ${comment}`
+        : t`${someone} expired a silence created by ${createdBy}: ${comment}`
     case 'config loaded':
       return t`The configuration ${file} was loaded.`
     case 'config refused':
-      return t`The configuration ${file} was refused${error}`
+      return t`The configuration ${file} was rejected${error}`
     case 'server started':
       return t`The server started.`
     case 'server stopped':
@@ -174,7 +174,7 @@ export function reasonText(reason: string): string {
 
 /** @param name undefined if it is not known */
 export function instanceText(name: string | undefined): string {
-  return name === undefined ? t`another replica of the cluster` : t`the replica ${name} of the cluster`
+  return name === undefined ? t`another replica` : t`replica ${name}`
 }
 
 /** Says what suppresses an alert. `causes` lists the silences, alerts or time intervals. */
@@ -182,5 +182,5 @@ export function causeText(reason: string, causes: string): string {
   if (reason === 'silenced') return t`silenced by ${causes}`
   if (reason === 'inhibited') return t`inhibited by the alert ${causes}`
   if (reason === 'muted') return t`muted by the time interval ${causes}`
-  return reason === 'inactive' ? t`outside of the active time intervals ${causes}` : reason || t`suppressed`
+  return reason === 'inactive' ? t`outside the active time intervals ${causes}` : reason || t`suppressed`
 }

@@ -152,7 +152,7 @@ export class ApiClient {
     // A proxy that requires a login responds with its login page, or redirects the request to that page.
     const isPage = response.headers.get('content-type')?.startsWith('text/html') ?? false
     if (response.status === 401 || (response.ok && (isPage || response.redirected))) {
-      throw new ApiError('signed out', response.status, t`The login has expired.`)
+      throw new ApiError('signed out', response.status, t`Your session has expired.`)
     }
     // A gateway responds with one of these statuses when the server behind it is down.
     if ([502, 503, 504].includes(response.status) && !isJson(response)) {

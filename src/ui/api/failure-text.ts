@@ -10,12 +10,12 @@ import { ApiError } from './client.ts'
  * requests may have succeeded, and the server may have stored the change before the connection was lost.
  */
 export function failureText(error: unknown): string {
-  if (!(error instanceof ApiError)) return t`Internal error of this page: ${errorMessage(error)}`
+  if (!(error instanceof ApiError)) return t`Internal error in the web UI: ${errorMessage(error)}`
   switch (error.kind) {
     case 'unreachable':
       return t`The connection to the server failed. Check whether the change was saved before you try again.`
     case 'signed out':
-      return t`The login has expired. Sign in in another tab, then try again here.`
+      return t`Your session has expired. Sign in using another tab, then try again here.`
     case 'refused':
       return refusalText(error)
     default:

@@ -17,7 +17,7 @@ export function AccountMenu() {
   const signOut = (): void =>
     void client.request<WireLogout>('-/logout', { method: 'POST' }).then(
       (next) => location.assign(next.location),
-      ({ message }: Error) => toasts.failed(t`Signing out failed: ${message}`),
+      ({ message }: Error) => toasts.failed(t`Could not sign out: ${message}`),
     )
   const initial = <span className={classes.initial}>{[...name][0]}</span>
   return (

@@ -17,7 +17,7 @@ interface RoleNoticeProps {
 export function RoleNotice({ silences, onRestrict }: RoleNoticeProps) {
   const identity = useIdentity()
   if (identity?.role === 'viewer')
-    return <p className={classes.notice}>{t`Viewers cannot save silences. Ask an admin for the role silencer.`}</p>
+    return <p className={classes.notice}>{t`Viewers cannot save silences. Ask an admin for the silencer role.`}</p>
   const bounds = identity?.bounds?.map(({ matchers }) => ({
     text: matchers.join(', '),
     needed: parseFilters(matchers),
@@ -27,7 +27,7 @@ export function RoleNotice({ silences, onRestrict }: RoleNoticeProps) {
   if (bounds === undefined || silences.every(isAllowed)) return null
   return (
     <p className={classes.notice}>
-      {t`You may silence only some alerts.`}
+      {t`You are only allowed to silence certain alerts.`}
       {bounds.map(({ text, needed }) => (
         <Button key={text} onClick={() => onRestrict(needed)}>{t`Restrict to ${text}`}</Button>
       ))}

@@ -14,7 +14,7 @@ export function formatViews(views: readonly WireView[]): string {
 /** @throws an Error with a message for the user, if the text is not a list of views */
 export function parseViews(text: string): readonly WireView[] {
   const file = parseJson(text)
-  if (!isObject(file) || !Array.isArray(file.views)) throw new Error(t`The file contains no list of views.`)
+  if (!isObject(file) || !Array.isArray(file.views)) throw new Error(t`The file does not contain a list of views.`)
   return file.views.map((view: unknown, index) => {
     if (!isObject(view) || typeof view.name !== 'string' || view.name === '')
       throw new Error(t`View ${index + 1} in the file has no name.`)
@@ -41,7 +41,7 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
-    throw new Error(t`The file contains no JSON.`)
+    throw new Error(t`The file is not valid JSON.`)
   }
 }
 

@@ -14,7 +14,7 @@ export function SuccessorLink({ id }: { readonly id: string }) {
         <Trans>
           An edit has replaced this silence.{' '}
           <Link to="/silences/$silenceId" params={{ silenceId }}>
-            Open its successor
+            Open the new silence
           </Link>
         </Trans>
       </strong>

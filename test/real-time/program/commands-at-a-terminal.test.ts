@@ -32,7 +32,7 @@ test('explain covers more alerts than the server answers requests at a time', as
 
 test.each([
   ['silence add NodeDown node=~1|2 -c work', /^The silence matches 2 of/],
-  ['silence add NodeDwon -c work', /matches no alert.*NodeDown/s],
+  ['silence add NodeDwon -c work', /matches no firing alerts.*NodeDown/s],
   ['silence list nodedown', /^No silence has these matchers/],
 ])('%s has a remark for a person, and none for a script', async (line, remark) => {
   expect((await run(line)).stderr).toMatch(remark)

@@ -37,10 +37,7 @@ function shortened(text: string, { start }: Testbed): string {
     .replaceAll('timeline: ', '')
     .replace(/; silence [0-9a-f-]{36}/g, '')
     .replace(/by \{alertname="(\w+)"[^}]*\}/g, 'by $1')
-    .replace(
-      / through the rule (.*?)at \S*alertmanager\.yml:\d+/,
-      (_, name: string) => name && ` (rule ${name.trim()})`,
-    )
+    .replace(/ via the rule (.*?)at \S*alertmanager\.yml:\d+/, (_, name: string) => name && ` (rule ${name.trim()})`)
     .replaceAll(' (webhook)', '')
     .replace(/dead letter \w+/, 'dead letter')
     .replace(/\.$/, '')

@@ -55,7 +55,7 @@ describe('a dead letter', () => {
   ])('%s', async (_, steps, count) => expect((await explain(steps)).deadLetters ?? []).toHaveLength(count))
 
   test('expires with the retention', async () => {
-    expect((await explain(ends, '5d')).summary).toContain(`kept as the dead letter ${letterId}`)
+    expect((await explain(ends, '5d')).summary).toContain(`kept as dead letter ${letterId}`)
     expect(await explain(ends, '5d1m')).not.toHaveProperty('deadLetters')
   })
 

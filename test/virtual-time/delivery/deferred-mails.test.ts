@@ -69,7 +69,7 @@ test('a recipient that is refused permanently has a dead letter, and the explana
   await server.restart()
   expect(await server.call('GET', '/api/tocsin/v1/dead-letters')).toMatchObject([{ error: refusals[0]?.error }])
   const { outcomes } = await server.call('GET', '/api/tocsin/v1/explain?labels=alertname="AlertA"')
-  expect(outcomes[0].text).toMatch(/notified in part at .*b@x was refused: 552/)
+  expect(outcomes[0].text).toMatch(/partly notified at .*b@x was refused: 552/)
 })
 
 test('five mails that hang keep their places for a minute', async () => {

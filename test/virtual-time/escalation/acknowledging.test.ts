@@ -109,7 +109,7 @@ describe('an acknowledged alert', () => {
     const { summary, history, groups } = await acknowledged({ '2m': ack('A', { comment: 'on it' }) })
       .until('2h')
       .explains('labels=alertname="A"')
-    expect(summary).toContain('not repeated while its group is acknowledged. ada acknowledged the alert: on it')
+    expect(summary).toContain('no reminders while its group is acknowledged. ada acknowledged the alert: on it')
     expect(groups[0]?.integrations[0]).not.toHaveProperty('nextRepeat')
     expect(history.slice(0, 2).map(({ text }) => text)).toEqual([
       'a (webhook) was not notified again, because all firing alerts were acknowledged.',

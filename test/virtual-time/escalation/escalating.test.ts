@@ -254,14 +254,14 @@ describe('the explanation', () => {
       {},
       '10s',
       '',
-      'While it fires unacknowledged, it goes to b after 12m, and to c after 33m, counted from when a is first due to be notified.',
+      'Unless acknowledged, it escalates to b after 12m, and to c after 33m, counting from when a is first due to be notified.',
     ],
     [
       'between two steps',
       {},
       '20m',
       '',
-      `${paged} Next: repetition at 16:15:30. c (webhook), escalation from a: waiting. Next: notification at 12:33:30, unless this alert is acknowledged or suppressed.`,
+      `${paged} Next: reminder at 16:15:30. c (webhook), escalation from a: waiting. Next: notification at 12:33:30, unless this alert is acknowledged or suppressed.`,
     ],
     [
       'of a later time',
@@ -289,7 +289,7 @@ describe('the explanation', () => {
       .until('35m')
       .explains('labels=alertname="A"')
     expect(summary).toContain('escalation from a: waiting. Next: notification at 2026-01-05T12:41:00')
-    expect(summary).toContain('Next: repetition at 2026-01-05T16:25:00')
+    expect(summary).toContain('Next: reminder at 2026-01-05T16:25:00')
   })
 
   test('leaves out the steps of a shift that is off duty', async () => {
@@ -302,7 +302,7 @@ describe('the explanation', () => {
     const { summary } = await timelineOf(yaml, { '0s': fire('A') })
       .until('10s')
       .explains('labels=alertname="A"')
-    expect(summary.match(/counted from when \w+/g)).toEqual(['counted from when a'])
+    expect(summary.match(/counting from when \w+/g)).toEqual(['counting from when a'])
   })
 
   test('announces no step for the time after the end of a shift', async () => {

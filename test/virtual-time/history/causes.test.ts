@@ -81,11 +81,11 @@ function stepsOf(steps: Steps): readonly Step[] {
 
 type Row = readonly [name: string, parts: ConfigParts, steps: Steps, until: string, causes: Causes]
 
-const sent = 'notified at 30s. Next: repetition at 4h5m30s'
+const sent = 'notified at 30s. Next: reminder at 4h5m30s'
 const first = 'waiting. Next: notification at 30s'
 const ended = (time: string, outcome: string): string => `The alert ended at ${time}. a: ${outcome}`
 const endComes = 'notified at 30s. Next: resolved notification at 5m30s'
-const tooSoon = 'not notified: the alert ended before the next notification of its group'
+const tooSoon = "not notified: the alert ended before its group's next notification"
 
 const routing: readonly Row[] = [
   ['the root route', to(), { '0s': fire('A') }, '10s', { A: `a: ${first}` }],
@@ -132,7 +132,7 @@ const routing: readonly Row[] = [
     to(),
     { '0s': fire('A db'), '1m': reload(config(to(team('db')))) },
     '2m',
-    { 'A db': 'db: notified at 1m. Next: repetition at 4h6m. a: notified at 30s: no route leads there any more' },
+    { 'A db': 'db: notified at 1m. Next: reminder at 4h6m. a: notified at 30s: no route leads there any more' },
   ],
 ]
 
@@ -159,7 +159,7 @@ const inhibition: readonly Row[] = [
     '1m',
     {
       'A db': 'a: inhibited: by B',
-      'A web': `a: ${sent}. B fires, but does not inhibit this alert because of its rule's equal: team is "web" here, and "db" there`,
+      'A web': `a: ${sent}. B is firing, but does not inhibit this alert because of its rule's equal: team is "web" here, and "db" there`,
       'B db': `a: ${sent}`,
     },
   ],
@@ -179,7 +179,7 @@ const inhibition: readonly Row[] = [
     inhibit('B>A'),
     { '0s': fire('A'), '1m': fire('B') },
     '6m',
-    { A: 'a: inhibited: by B; notified at 30s', B: 'a: notified at 5m30s. Next: repetition at 4h10m30s' },
+    { A: 'a: inhibited: by B; notified at 30s', B: 'a: notified at 5m30s. Next: reminder at 4h10m30s' },
   ],
   [
     'an inhibited source',
@@ -251,7 +251,7 @@ const silencing: readonly Row[] = [
     to(),
     { '0s': [silence('s', 'alertname="A"'), fire('A')], '1m': expire('s') },
     '6m',
-    { A: 'a: notified at 5m30s. Next: repetition at 4h10m30s' },
+    { A: 'a: notified at 5m30s. Next: reminder at 4h10m30s' },
   ],
   [
     'a silence that was extended',
@@ -306,7 +306,7 @@ const muting: readonly Row[] = [
     timed({ mute_time_intervals: ['noon'] }),
     { '0s': fire('A db') },
     '21m',
-    { 'A db': 'db: notified at 20m30s. Next: repetition at 4h25m30s' },
+    { 'A db': 'db: notified at 20m30s. Next: reminder at 4h25m30s' },
   ],
   [
     'a weekday',
@@ -348,14 +348,14 @@ const muting: readonly Row[] = [
     timed({ active_time_intervals: ['weekend'] }),
     { '0s': fire('A db') },
     '1m',
-    { 'A db': 'db: muted: outside of the active time intervals weekend until 4d12h. Next: notification at 4d12h30s' },
+    { 'A db': 'db: muted: outside the active time intervals weekend until 4d12h. Next: notification at 4d12h30s' },
   ],
   [
     'inside an active interval',
     timed({ active_time_intervals: ['noon'] }),
     { '0s': fire('A db') },
     '1m',
-    { 'A db': 'db: notified at 30s. Next: repetition at 1d30s' },
+    { 'A db': 'db: notified at 30s. Next: reminder at 1d30s' },
   ],
   [
     'a muted route, and an alert that is also silenced',
@@ -375,7 +375,7 @@ const repeating: readonly Row[] = [
     { A: 'a: waiting. Next: notification at 10m30s' },
   ],
   ['nothing new', to(), { '0s': fire('A') }, '1h', { A: `a: ${sent}` }],
-  ['the repetition', to(), { '0s': fire('A') }, '4h6m', { A: 'a: notified at 4h5m30s. Next: repetition at 8h10m30s' }],
+  ['the repetition', to(), { '0s': fire('A') }, '4h6m', { A: 'a: notified at 4h5m30s. Next: reminder at 8h10m30s' }],
   ['the repetition is due', to(), { '0s': fire('A') }, '4h1m', { A: `a: ${sent}` }],
   [
     'a new alert in the group',
@@ -436,7 +436,7 @@ const repeating: readonly Row[] = [
     to(team('db', { group_wait: '1m', group_interval: '10m', repeat_interval: '30m' })),
     { '0s': fire('A db') },
     '2m',
-    { 'A db': 'db: notified at 1m. Next: repetition at 41m' },
+    { 'A db': 'db: notified at 1m. Next: reminder at 41m' },
   ],
 ]
 
@@ -456,7 +456,7 @@ const failing: readonly Row[] = [
     { '0s': [down({ answers: 400 }, '/other'), fire('A')] },
     '1m',
     {
-      A: `a: ${sent}. a (webhook 2): attempt failed at 30s: unexpected status code 400. Next: attempt at 5m30s. What a (webhook 2) has not accepted is kept as the dead letter`,
+      A: `a: ${sent}. a (webhook 2): attempt failed at 30s: unexpected status code 400. Next: attempt at 5m30s. The notification that a (webhook 2) did not accept is kept as dead letter`,
     },
   ],
   [
@@ -464,7 +464,7 @@ const failing: readonly Row[] = [
     { ...to(), receivers: [webhook('a', { path: '/wrong' })] },
     { '0s': [down({ answers: 400 }, '/wrong'), fire('A')], '1m': reload(config(to())) },
     '2m',
-    { A: 'a: notified at 1m. Next: repetition at 4h5m30s' },
+    { A: 'a: notified at 1m. Next: reminder at 4h5m30s' },
   ],
   [
     'a server error, which is retried',
@@ -479,7 +479,7 @@ const failing: readonly Row[] = [
     { '0s': [down({ answers: 400 }), fire('A')] },
     '1m',
     {
-      A: 'a: attempt failed at 30s: unexpected status code 400. Next: attempt at 5m30s. What a has not accepted is kept as the dead letter',
+      A: 'a: attempt failed at 30s: unexpected status code 400. Next: attempt at 5m30s. The notification that a did not accept is kept as dead letter',
     },
   ],
   [
@@ -501,7 +501,7 @@ const failing: readonly Row[] = [
     to(),
     { '0s': [down({ answers: 503, times: 2 }), fire('A')] },
     '1m',
-    { A: 'a: notified at 31.3s. Next: repetition at 4h5m30s' },
+    { A: 'a: notified at 31.3s. Next: reminder at 4h5m30s' },
   ],
   [
     'one of two receivers',
@@ -509,7 +509,7 @@ const failing: readonly Row[] = [
     { '0s': [down({ answers: 400 }, '/db'), fire('A db')] },
     '1m',
     {
-      'A db': `db: attempt failed at 30s: unexpected status code 400. Next: attempt at 5m30s. all: ${sent}. What db has not accepted is kept as the dead letter`,
+      'A db': `db: attempt failed at 30s: unexpected status code 400. Next: attempt at 5m30s. all: ${sent}. The notification that db did not accept is kept as dead letter`,
     },
   ],
   [
@@ -557,7 +557,7 @@ test.each<readonly [name: string, parts: ConfigParts, steps: Steps, now: string,
     { '0s': post(alert('A', { startsAt: 'now', endsAt: '+4m' })) },
     '1m',
     '11m',
-    'If it keeps firing, and nothing else changes: a: notified at 30s. Next: repetition at 4h5m30s',
+    'If it keeps firing, and nothing else changes: a: notified at 30s. Next: reminder at 4h5m30s',
   ],
   [
     'after two repetitions',
@@ -565,7 +565,7 @@ test.each<readonly [name: string, parts: ConfigParts, steps: Steps, now: string,
     { '0s': fire('A') },
     '1m',
     '9h',
-    'If it keeps firing, and nothing else changes: a: notified at 8h10m30s. Next: repetition at 12h15m30s',
+    'If it keeps firing, and nothing else changes: a: notified at 8h10m30s. Next: reminder at 12h15m30s',
   ],
   [
     'in an attempt that is still open',
@@ -597,7 +597,7 @@ test.each<readonly [name: string, parts: ConfigParts, steps: Steps, now: string,
     { '0s': [silence('s', 'alertname="A"', { until: '+30m' }), fire('A')] },
     '29s',
     '1h',
-    'If it keeps firing, and nothing else changes: a: notified at 30m30s. Next: repetition at 4h35m30s',
+    'If it keeps firing, and nothing else changes: a: notified at 30m30s. Next: reminder at 4h35m30s',
   ],
   [
     'in an hour, while the source of an inhibition has to be sent again',
@@ -645,7 +645,7 @@ test.each<readonly [name: string, parts: ConfigParts, steps: Steps, now: string,
     { '0s': fire('A'), '10m': crash() },
     '20m',
     '9m',
-    'The state of the alert at that time is not known, because the history is incomplete. The server ended without a shutdown, and started again at 10m. Its history is complete only until 5m30s. a: notified at 30s',
+    "The alert's state at that time is unknown, because the history is incomplete. The server stopped without a clean shutdown, and started again at 10m. Its history is complete only until 5m30s. a: notified at 30s",
   ],
   [
     'an alert that had joined a group that was flushed',
@@ -758,11 +758,11 @@ test('replica: another instance of the cluster has notified', async () => {
   await testbed.until(60)
   expect(testbed.received()).toEqual([])
   expect(await causesOf(testbed, steps)).toEqual({
-    A: 'a: notified at 30s: sent by the replica first of the cluster. Next: repetition at 4h30s',
+    A: 'a: notified at 30s: sent by replica first. Next: reminder at 4h30s',
   })
   await testbed.until(120)
   expect(await causesOf(testbed, steps, 60)).toEqual({
-    A: 'a: notified at 30s: sent by the replica first of the cluster',
+    A: 'a: notified at 30s: sent by replica first',
   })
 })
 
@@ -780,7 +780,7 @@ test('replica: it is the turn of another instance of the cluster, which does not
   const steps = [at(0, fire('A'))]
   await playTimeline({ steps, until: 40 }, testbed)
   expect(await causesOf(testbed, steps)).toEqual({
-    A: 'a: waiting. Next: the replica first of the cluster notifies, or else this one',
+    A: 'a: waiting. Next: replica first will notify; if it does not, this replica will',
   })
   await testbed.until(120)
   expect(testbed.received()).toHaveLength(1)

@@ -64,7 +64,7 @@ fingerprint 24a8acb949379a52
 
 Receiver      State      When  Next
 db (webhook)  inhibited
-  by {alertname="Down", team="db"} through the rule at alertmanager.yml:2
+  by {alertname="Down", team="db"} via the rule at alertmanager.yml:2
 
 Routes (alertmanager.yml, loaded at 2026-01-05 13:00:00 CET):
   line 7: {} to a: passed on
@@ -97,7 +97,7 @@ test.each<[string, readonly string[], RegExp]>([
   ['no alert matches', ['team=~x.*'], /no alert matches {team=~"x.*"}/],
   ['an earlier time', ['Down', '--at=2026-01-05T12:01:00Z'], /db \(webhook\) +notified +2026-01-05 13:00:30 CET\n/],
   ['a local time', ['Down', '--at=2026-01-05 13:00:10', '--date.format=15:04:05'], /at 13:00:10\n[\s\S]*db +waiting/],
-  ['the next notification', ['Down', '--date.format=15:04'], /db \(webhook\) +notified +13:00 +repetition at 17:05\n/],
+  ['the next notification', ['Down', '--date.format=15:04'], /db \(webhook\) +notified +13:00 +reminder at 17:05\n/],
   ['an invalid time', ['Down', '--at=yesterday'], /"yesterday" is not a time such as 11:42/],
   ['JSON', ['Down', '-ojson'], /^\[\n {2}\{\n {4}"at": "2026-01-05T13:00:00.000Z"/],
   [
@@ -130,7 +130,7 @@ test.each<[readonly string[], string | RegExp]>([
     ['Brief'],
     `13:00  The alert started firing.  {alertname="Brief", team="web"}
 13:00  web (webhook) was notified: first notification.  {alertname="Brief", team="web"}
-13:02  The alert ended, because no client sent it again.  {alertname="Brief", team="web"}
+13:02  The alert timed out, because no client resent it.  {alertname="Brief", team="web"}
 13:05  web (webhook) was notified: all alerts resolved.  {alertname="Brief", team="web"}
 `,
   ],

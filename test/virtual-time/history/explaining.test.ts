@@ -29,7 +29,7 @@ const firing = timeline(usual).at('0s', post(alert('A', lasting)))
 describe('the explanation says', () => {
   test('when an integration was notified, and when it will be again', async () => {
     expect((await firing.until('6m').explains(A)).summary).toBe(
-      'a (webhook): notified at 2026-01-05T12:00:30.000Z. Next: repetition at 2026-01-05T16:05:30.000Z.',
+      'a (webhook): notified at 2026-01-05T12:00:30.000Z. Next: reminder at 2026-01-05T16:05:30.000Z.',
     )
   })
 
@@ -74,7 +74,7 @@ describe('the explanation says', () => {
       .until('1m')
       .explains(A)
     expect(summary.replace(/\/\S*\//, '')).toBe(
-      'c (webhook): inhibited: by {alertname="B"} through the rule at alertmanager.yml:2.',
+      'c (webhook): inhibited: by {alertname="B"} via the rule at alertmanager.yml:2.',
     )
     expect(groups[0]?.suppressions).toEqual([
       { reason: 'inhibited', by: ['d2c2efc389db2050'], sources: [{ alertname: 'B' }], rule: { name: '', line: 2 } },
@@ -155,7 +155,7 @@ function byNextFlush(one: WireGroup, other: WireGroup): number {
 }
 
 test.each([
-  ['11:59:00', /^The state of the alert at that time is not known, because the history is incomplete\.$/],
+  ['11:59:00', /^The alert's state at that time is unknown, because the history is incomplete\.$/],
   ['12:00:10', /^a: waiting: for the next notification of its group\.$/],
   ['12:04:00', /^a: silenced since 2026-01-05T12:00:30\.000Z: by timeline: upgrade, until \S+Z; silence \S+\.$/],
   ['12:20:00', /^a \(webhook\): notified at 2026-01-05T12:15:30\.000Z\.$/],
@@ -197,7 +197,7 @@ test('the explanation for an earlier time follows the configuration of that time
   const summaryAt = async (time: string): Promise<string> =>
     (await changing.explains(`${A}&at=2026-01-05T${time}Z`)).summary.replace(/\/\S*\//, '')
   expect(await summaryAt('12:09:00')).toMatch(
-    /^a: inhibited since \S+: by \{alertname="B"\} through the rule quiet at alertmanager.yml:2\.$/,
+    /^a: inhibited since \S+: by \{alertname="B"\} via the rule quiet at alertmanager.yml:2\.$/,
   )
   expect(await summaryAt('12:20:00')).toMatch(
     /^c: muted since \S+: by the time interval night until 2026-01-05T13:30:00.000Z\.$/,

@@ -97,7 +97,7 @@ test('an admin overrides the policy with a reason, and every write has its autho
   await server.send('POST /-/reload', as('root'))
   const { text } = await server.send('GET /api/tocsin/v1/history', as('dba'))
   expect(text).toContain('root created a silence, overriding the silence policy (power cut): all')
-  expect(text).toContain('oncall expired a silence of root: all')
+  expect(text).toContain('oncall expired a silence created by root: all')
   expect(server.log.join()).toContain(`user=root id=${id} reason="power cut"`)
   expect(server.log.join()).toContain('user=root source=tokens address=127.0.0.1 method=POST path=/-/reload status=200')
 })

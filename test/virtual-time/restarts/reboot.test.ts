@@ -99,7 +99,7 @@ describe('the explanation', () => {
   test('says that the alert has not been resent, and announces no repeat', async () => {
     const { summary } = await rebooted().until('15m').explains('labels=alertname="A"')
     expect(summary).toContain(
-      'The alert is unconfirmed: it has not been resent since 2026-01-05T12:09:00.000Z. Until it is, it causes no notification. ' +
+      'The alert is unconfirmed: it has not been resent since 2026-01-05T12:09:00.000Z. Until it is resent, it causes no notification. ' +
         'Without a resend, it resolves at 2026-01-05T12:26:00.000Z.',
     )
     expect(summary).not.toContain('Next')
@@ -112,7 +112,7 @@ describe('the explanation', () => {
 
   test('announces the repeat of an alert that is still valid', async () => {
     const { summary } = await rebooted().until('11m').explains('labels=alertname="A"')
-    expect(summary).toMatch(/Next: repetition at 2026-01-05T16:05:30.000Z\.$/)
+    expect(summary).toMatch(/Next: reminder at 2026-01-05T16:05:30.000Z\.$/)
   })
 })
 

@@ -109,7 +109,7 @@ test('notice, history and metrics say that a silence was idle', async () => {
   await using testbed = await play({ '0s': [forAnHour], '20m': [] }, { ...configWith(sections), hasHistory: true })
   const why = 'expired, because no alert had matched it for 10m'
   expect(JSON.stringify(testbed.received())).toContain(why)
-  expect(await historyTexts(testbed)).toContain(`A silence of timeline ${why}: s`)
+  expect(await historyTexts(testbed)).toContain(`A silence created by timeline ${why}: s`)
   expect((await testbed.call({ method: 'GET', path: '/metrics' })).body).toContain(
     'auto_expired_total{reason="idle"} 1',
   )

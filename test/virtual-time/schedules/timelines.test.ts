@@ -187,7 +187,7 @@ test('--silences.max-silences applies, and is reported once', async () => {
   const problem = 'exceeded maximum number of silences: 2 (limit: 2)'
   expect(await scheduleIn(testbed)).toMatchObject({ problem })
   expect(await historyTexts(testbed, 'kind=schedule failed')).toEqual([
-    `A schedule of ada could not create its silences: ${problem}`,
+    `A schedule by ada could not create its silences: ${problem}`,
   ])
   expect((await testbed.call({ method: 'GET', path: '/metrics' })).body).toContain(
     'tocsin_schedules{state="failing"} 1',
@@ -204,7 +204,7 @@ test('the history and explanations name the schedule', async () => {
   await deleteSchedule(testbed)
   expect(await historyTexts(testbed, `text=${id}`)).toEqual([
     'ada created a schedule: backup',
-    'A schedule of ada created a silence: backup',
+    'A schedule by ada created a silence: backup',
     'Someone skipped the occurrence at 2026-02-05T13:00:00Z: backup',
     'Someone deleted a schedule: backup',
     'A silence of ada expired: backup',

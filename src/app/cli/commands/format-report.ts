@@ -24,29 +24,29 @@ type LocalTime = (text: string) => string
 const maxAlerts = 20
 const maxExamples = 3
 
-const countHeader = ['Sent', 'Before', 'Wakings', 'Weekend', 'Escalated', 'Median', 'Answered']
+const countHeader = ['Sent', 'Before', 'Wake-ups', 'Weekend', 'Escalated', 'Median', 'Answered']
 
 const gapTexts = {
-  'no history': 'the history does not go back so far',
+  'no history': 'the history does not go back that far',
   stopped: 'the server was stopped',
-  killed: 'the server was killed or had crashed',
+  killed: 'the server was killed or crashed',
   dropped: 'entries were dropped',
 }
 
 const objectionTexts: Readonly<Record<Objection, string>> = {
-  'one incident': 'this may have been one incident or one maintenance, and no pattern',
-  'some alerts': 'only some alerts of the rule are affected, so look for the cause there',
+  'one incident': 'this may have been a single incident or maintenance window rather than a pattern',
+  'some alerts': "only some of the rule's alerts are affected, so look for the cause there",
   critical: 'it is critical, or may be, so look for its cause',
   'would never fire': 'with a longer `for`, the rule would never have fired',
   acknowledged: 'a longer `for` would have hidden an alert that someone acknowledged',
-  intended: 'its short repeat_interval looks intended',
+  intended: 'its short repeat_interval looks intentional',
 }
 
 /** @param localTime converts a time of the API for the reader */
 export function formatReport(report: WireReport, localTime: LocalTime): string {
   const { total, unused, alertCount } = report
   const period = formatDuration(Date.parse(report.to) - Date.parse(report.from))
-  const before = total.previous === undefined ? '' : ` (${total.previous} in the period before)`
+  const before = total.previous === undefined ? '' : ` (${total.previous} in the previous period)`
   const alerts = report.alerts.filter(({ findings }, rank) => rank < maxAlerts || findings.length > 0)
   const changes = alerts.flatMap(({ alertname, findings }) =>
     findings.map((finding, index) => [
@@ -57,9 +57,9 @@ export function formatReport(report: WireReport, localTime: LocalTime): string {
   )
   const sections = [
     [
-      `${counted(total.notifications, 'notification')} in ${period}${before}, ${counted(total.wakings, 'waking')} at night (${report.timeZone})`,
+      `${counted(total.notifications, 'notification')} in ${period}${before}, ${counted(total.wakings, 'wake-up')} at night (${report.timeZone})`,
       ...report.heartbeats.map(
-        ({ alertname, notifications }) => `Counted apart: ${notifications} for the heartbeat ${alertname}.`,
+        ({ alertname, notifications }) => `Counted separately: ${notifications} for the heartbeat ${alertname}.`,
       ),
       ...report.gaps.map(
         ({ cause, from, to }) => `Not counted from ${localTime(from)} to ${localTime(to)}: ${gapTexts[cause]}.`,
@@ -144,7 +144,9 @@ function culpritLines({ culprits, rule }: WireFinding): readonly string[] {
   const isLocal = rule !== undefined && culprits.count === names.length
   return [
     `  It comes from ${withMore(names, culprits.count)}.`,
-    ...(isLocal ? ['  Look for the cause there first: a change of the rule also affects all its other alerts.'] : []),
+    ...(isLocal
+      ? ['  Look for the cause there first, because changing the rule also affects all its other alerts.']
+      : []),
   ]
 }
 
@@ -170,13 +172,13 @@ function changeLines(finding: WireFinding, localTime: LocalTime): readonly strin
   return [
     ...(kind === 'silenced'
       ? [
-          '  If no one needs it, remove its alerting rule, and then its silence. Otherwise, narrow the silence: it also hides other instances and severities.',
+          '  If no one needs this alert, remove its alerting rule and then its silence. Otherwise, narrow the silence, because it also hides other instances and severities.',
         ]
       : []),
     ...(rule === undefined
       ? []
       : [
-          '  Put this into the alerting rule. If the rule already has this key, increase its value by this much:',
+          '  Add this to the alerting rule. If the rule already has this key, increase its value by this amount:',
           `    ${rule}`,
         ]),
     ...routes.flatMap(editLines),
@@ -188,7 +190,7 @@ function changeLines(finding: WireFinding, localTime: LocalTime): readonly strin
 function editLines(edit: WireRouteEdit): readonly string[] {
   if (edit.paste === undefined)
     return [
-      `  Merge this into the route at ${formatOrigin(edit)}. A new route goes after those that it has:`,
+      `  Merge this into the route at ${formatOrigin(edit)}. Put a new child route after the existing ones:`,
       ...edit.yaml.split('\n'),
     ]
   const { after, replaces, lines } = edit.paste

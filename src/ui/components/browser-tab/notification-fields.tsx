@@ -40,8 +40,8 @@ export function NotificationFields() {
           onChange={(event) => void enable(event.currentTarget.checked)}
         />
         {name === undefined
-          ? t`Desktop notifications for new alerts of the current view while this page is open`
-          : t`Desktop notifications for new alerts of the view ${name} while it is open`}
+          ? t`Desktop notifications for new alerts in the current view while this page is open`
+          : t`Desktop notifications for new alerts in the view ${name} while it is open`}
       </label>
       {current.isEnabled && (
         <>

@@ -35,7 +35,7 @@ export function MissingPartBanner() {
     <div role="status">
       {isMissing && (
         <div className={classes.banner}>
-          <span>{t`A part of this page could not be loaded. It follows when the server is back.`}</span>
+          <span>{t`Part of this page could not be loaded. It will load when the server is back.`}</span>
           <Button variant="text" onClick={() => void reloadNow()}>{t`Reload`}</Button>
         </div>
       )}

@@ -23,7 +23,7 @@ export function PageError({ error }: ErrorComponentProps) {
   )
   return (
     <p role="alert" className={classes.error}>
-      <strong>{t`This page has failed.`}</strong> {t`It shows no alerts until it has loaded again:`}{' '}
+      <strong>{t`This page ran into an error.`}</strong> {t`No alerts are shown until it reloads:`}{' '}
       {errorMessage(error)}
     </p>
   )

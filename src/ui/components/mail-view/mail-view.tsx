@@ -38,7 +38,7 @@ function MailFrame({ html }: Pick<MailViewProps, 'html'>) {
   }, [content, html])
   return (
     <iframe
-      title={t`Mail`}
+      title={t`Email`}
       className={classes.frame}
       src={frameUrl}
       sandbox="allow-same-origin"

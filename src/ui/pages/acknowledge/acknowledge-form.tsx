@@ -31,7 +31,7 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
   const { duration, setDuration, group } = extent
   const choices = useDurationChoices([1, 4])
   const { mutate, error, isPending } = useMutation({ mutationFn: useAcknowledgementChanges().save })
-  if (!useMaySilence()) return <p>{t`Viewers cannot acknowledge alerts. Ask an admin for the role silencer.`}</p>
+  if (!useMaySilence()) return <p>{t`Viewers cannot acknowledge alerts. Ask an admin for the silencer role.`}</p>
   // Without a name, the receiver that was paged answers.
   const unnamed = receiver
   const createdBy = identityName ?? (name.trim() || unnamed)

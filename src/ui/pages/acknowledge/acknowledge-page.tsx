@@ -82,9 +82,9 @@ function LinkedGroup({ group, hasResolved }: { readonly group: WireLinkedGroup; 
     return (
       <>
         <PageTitle>{t`Nothing to acknowledge`}</PageTitle>
-        {suppressed > 0 && <p>{t`The alerts of this message still fire, but are silenced or inhibited.`}</p>}
+        {suppressed > 0 && <p>{t`The alerts in this notification are still firing, but are silenced or inhibited.`}</p>}
         {suppressed === 0 && !hasResolved && (
-          <p>{t`The alerts of this message have resolved, or the message is too old to find them.`}</p>
+          <p>{t`The alerts in this notification have resolved, or the notification is too old to find them.`}</p>
         )}
       </>
     )
@@ -93,10 +93,10 @@ function LinkedGroup({ group, hasResolved }: { readonly group: WireLinkedGroup; 
       <PageTitle>
         {unacknowledged.length + outOfBounds === 0
           ? t`Acknowledged`
-          : plural(firing, { one: '# alert fires', other: '# alerts fire' })}
+          : plural(firing, { one: '# alert firing', other: '# alerts firing' })}
       </PageTitle>
       {unacknowledged.length + outOfBounds === 0 && (
-        <p className="quiet">{t`Alerts that join or fire again are still sent. To stop that, silence them.`}</p>
+        <p className="quiet">{t`Alerts that join the group or fire again are still sent. To prevent this, silence them.`}</p>
       )}
       <FiringAlerts alerts={alerts} />
       {firing > alerts.length && <p>{t`… and ${firing - alerts.length} more`}</p>}
@@ -105,8 +105,8 @@ function LinkedGroup({ group, hasResolved }: { readonly group: WireLinkedGroup; 
       {outOfBounds > 0 && (
         <p>
           {plural(outOfBounds, {
-            one: '# alert is outside the bounds of your role.',
-            other: '# alerts are outside the bounds of your role.',
+            one: '# alert is outside your role’s scope.',
+            other: '# alerts are outside your role’s scope.',
           })}
         </p>
       )}

@@ -159,8 +159,8 @@ export function AlertsPage() {
         )}
         {ofView?.window !== undefined && model.groupCount < ofView.window.groups && (
           <p className={classes.end}>
-            {t`The list has the first ${model.groupCount} of ${ofView.window.groups} groups.`}{' '}
-            {size < maxWindow ? <Button onClick={showMore}>{t`Show more`}</Button> : t`A filter shows others.`}
+            {t`Showing the first ${model.groupCount} of ${ofView.window.groups} groups.`}{' '}
+            {size < maxWindow ? <Button onClick={showMore}>{t`Show more`}</Button> : t`Use a filter to see the rest.`}
           </p>
         )}
       </div>

@@ -95,7 +95,7 @@ function Panels() {
       selectedKeys={[...(chart ? ['chart'] : []), ...(labels ? ['labels'] : [])]}
     >
       <MenuItem id="chart" onAction={() => hasChart.set(!chart)}>{t`Chart of the last day`}</MenuItem>
-      <MenuItem id="labels" onAction={() => hasLabelPanel.set(!labels)}>{t`Counts of labels`}</MenuItem>
+      <MenuItem id="labels" onAction={() => hasLabelPanel.set(!labels)}>{t`Label counts`}</MenuItem>
     </MenuSection>
   )
 }

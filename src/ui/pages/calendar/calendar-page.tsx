@@ -64,7 +64,7 @@ function Week({ week }: { readonly week: number }) {
       </div>
       {lasting > 0 && (
         <p>
-          <Link to="/silences">{t`Silences that last for days: ${lasting}`}</Link>
+          <Link to="/silences">{t`Multi-day silences: ${lasting}`}</Link>
         </p>
       )}
       {data?.isComplete === false && (

@@ -102,7 +102,7 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
               checked={view.hasUnchanged}
               onChange={() => onChange({ hasUnchanged: !view.hasUnchanged })}
             />
-            {t`Also checks that sent nothing`}
+            {t`Also show checks that sent nothing`}
           </label>
         )}
       </div>

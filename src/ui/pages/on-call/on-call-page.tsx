@@ -41,7 +41,7 @@ export function OnCallPage() {
       <PageTitle>{t`On call`}</PageTitle>
       <FieldError text={error === null ? undefined : failureText(error)} />
       {operation !== undefined && operation.rotas === undefined && (
-        <p className="quiet">{t`No receiver is a rota. Give one the key rota to see here who is on call.`}</p>
+        <p className="quiet">{t`No rotas are configured. Add the rota key to a receiver to see who is on call.`}</p>
       )}
       <div className={classes.rotas}>
         {operation?.rotas?.map(({ name, members }) => {
@@ -148,13 +148,13 @@ function Overrides() {
                 </span>
                 <Period {...override} />
                 {rotas?.length === 0 && (
-                  <strong className={classes.problem}>{t`${receiver} has no shift in this time.`}</strong>
+                  <strong className={classes.problem}>{t`${receiver} has no shift in this period.`}</strong>
                 )}
                 {formerRotas?.map((rota) => (
                   <strong
                     key={rota}
                     className={classes.problem}
-                  >{t`It was made for a shift in ${rota} that has moved.`}</strong>
+                  >{t`It was created for a shift in ${rota} that has since moved.`}</strong>
                 ))}
                 {problem !== undefined && <strong className={classes.problem}>{t`No effect: ${problem}`}</strong>}
               </span>

@@ -25,7 +25,7 @@ export function ShiftChart({ shifts, members, weeks, from, to }: ShiftChartProps
   const named = new Set(shifts.flatMap(({ receiver, insteadOf = receiver }) => [receiver, insteadOf]))
   const rows = new Set([...members.filter((member) => named.has(member)), ...named])
   return (
-    <div className={classes.chart} role="img" aria-label={t`The shifts of the coming weeks`}>
+    <div className={classes.chart} role="img" aria-label={t`Shifts in the coming weeks`}>
       <div className={classes.weeks}>
         {weeks.map(({ date }) => (
           <span key={date}>{date.slice('yyyy-'.length)}</span>

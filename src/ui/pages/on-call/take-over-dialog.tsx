@@ -55,7 +55,7 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
   return (
     <DialogForm
       title={t`Take over the shift of ${receiver}`}
-      description={t`In this time, the chosen member replaces ${receiver} in every rota, and is sent what fires.`}
+      description={t`During this period, the chosen member covers for ${receiver} in every rota and is notified of firing alerts.`}
       submit={<Button type="submit" variant="primary" disabled={isPending || by === null}>{t`Take over`}</Button>}
       onSubmit={() => by !== null && submit(by)}
       onClose={onClose}

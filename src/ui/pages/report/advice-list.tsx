@@ -30,7 +30,7 @@ export function AdviceList({ report, isRunning, onPick }: AdviceListProps) {
       <p className="quiet">
         {alerts.length === 0
           ? t`No findings: no alert has shown a pattern of noise often enough.`
-          : t`Savings and prices come from replaying this period with each change. Resolved notifications count too, and nothing here changes your configuration. A strip shows when the alert fired, and above that its notifications.`}
+          : t`Savings and trade-offs come from replaying this period with each change. Resolved notifications are included, and nothing here changes your configuration. Each strip shows when the alert fired, with its notifications above.`}
       </p>
       {alerts.map((alert, rank) => (
         <article key={alert.alertname} className={classes.alert} aria-label={alert.alertname}>
@@ -52,7 +52,7 @@ export function AdviceList({ report, isRunning, onPick }: AdviceListProps) {
                 <AdviceOutcome report={report} finding={finding} notifications={alert.notifications} />
                 {finding.saved === undefined && !finding.objection && !isRunning && (
                   <>
-                    <p className="quiet">{t`Not replayed. Choose only this alert, or a shorter time.`}</p>
+                    <p className="quiet">{t`Not replayed. Select only this alert, or a shorter period.`}</p>
                     <Button
                       onClick={() => onPick(String(new Matcher('=', 'alertname', alert.alertname)))}
                     >{t`Replay this alert`}</Button>
@@ -72,9 +72,9 @@ function Burden({ alert: { receivers, notifications, wakings, previous } }: { re
   const names = formatList(receivers, 'conjunction')
   return (
     <p>
-      {t`Sent to ${names}. Wakings at night: ${wakings}.`}{' '}
+      {t`Sent to ${names}. Night-time wake-ups: ${wakings}.`}{' '}
       {previous !== undefined && notifications >= 2 * previous && (
-        <mark>{t`The period before had only ${previous}: look for a cause first.`}</mark>
+        <mark>{t`The previous period had only ${previous}, so look for a cause first.`}</mark>
       )}
     </p>
   )
@@ -90,7 +90,7 @@ function Culprits({ finding: { culprits, rule } }: { readonly finding: WireFindi
       <strong>{t`It comes from ${names}.`}</strong>{' '}
       {rule !== undefined &&
         count === alerts.length &&
-        t`Look for the cause there first: a change of the rule also affects all its other alerts.`}
+        t`Look for the cause there first, because changing the rule also affects all its other alerts.`}
     </p>
   )
 }
@@ -99,7 +99,7 @@ function Change({ finding: { kind, rule, routes, objection } }: { readonly findi
   if (objection !== undefined) return <p>{objectionTexts[objection]}</p>
   if (kind === 'silenced')
     return (
-      <p>{t`If no one needs it, remove its alerting rule, and then its silence. Otherwise, narrow the silence: it also hides other instances and severities.`}</p>
+      <p>{t`If no one needs this alert, remove its alerting rule and then its silence. Otherwise, narrow the silence, because it also hides other instances and severities.`}</p>
     )
   // The editor has only the main file.
   const canTry = routes.length > 0 && routes.every(({ part }) => part === undefined)
@@ -108,7 +108,7 @@ function Change({ finding: { kind, rule, routes, objection } }: { readonly findi
     <div>
       {rule !== undefined && (
         <Lines
-          caption={t`Put this into the alerting rule. If the rule already has this key, increase its value by this much:`}
+          caption={t`Add this to the alerting rule. If the rule already has this key, increase its value by this amount:`}
           text={rule}
         />
       )}
@@ -122,7 +122,8 @@ function Change({ finding: { kind, rule, routes, objection } }: { readonly findi
 
 function captionOf({ paste, ...edit }: WireRouteEdit): string {
   const origin = formatOrigin(edit)
-  if (paste === undefined) return t`Merge this into the route at ${origin}. A new route goes after those that it has:`
+  if (paste === undefined)
+    return t`Merge this into the route at ${origin}. Put a new child route after the existing ones:`
   const { after, replaces } = paste
   const lines = replaces === 1 ? String(after + 1) : `${after + 1}–${after + replaces}`
   return replaces === 0

@@ -21,21 +21,24 @@ export function AdviceOutcome({ report, finding: { kind, saved, later, never }, 
   return (
     <>
       <p className={classes.saved}>
-        {saved === 0 ? t`One rule less to maintain` : t`Saves ${saved} of ${notifications} notifications`}
+        {saved === 0 ? t`One less rule to maintain` : t`Saves ${saved} of ${notifications} notifications`}
       </p>
       <p>{findingTexts[kind].price}</p>
-      {later.count + never.count === 0 && <p className="quiet">{t`No alert would have come later, or been missed.`}</p>}
+      {later.count + never.count === 0 && <p className="quiet">{t`No alerts would have been delayed or missed.`}</p>}
       <Affected
         report={report}
         firings={never}
-        text={plural(never.count, { one: '# alert would never have come', other: '# alerts would never have come' })}
+        text={plural(never.count, {
+          one: '# alert would never have arrived',
+          other: '# alerts would never have arrived',
+        })}
       />
       <Affected
         report={report}
         firings={later}
         text={plural(later.count, {
-          one: `# alert would have come ${delay} later`,
-          other: `# alerts would have come up to ${delay} later`,
+          one: `# alert would have arrived ${delay} later`,
+          other: `# alerts would have arrived up to ${delay} later`,
         })}
       />
     </>

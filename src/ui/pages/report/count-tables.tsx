@@ -52,7 +52,7 @@ function Table({
     t`Caused`,
     t`Sent`,
     t`Before`,
-    t`Wakings`,
+    t`Wake-ups`,
     t`Weekend`,
     t`Escalated`,
     t`Firings`,

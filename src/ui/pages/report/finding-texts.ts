@@ -15,35 +15,35 @@ export const findingTexts: Readonly<Record<WireFinding['kind'], Readonly<Record<
     'short-lived': {
       name: t`short-lived`,
       rule: t`It usually resolved within ${shortLife} (at least ${cases} times), and was rarely acknowledged or silenced.`,
-      price: t`The price: a real problem is reported later, and a short one not at all.`,
+      price: t`Trade-off: a real problem is reported later, and a short one not at all.`,
     },
     flapping: {
       name: t`flapping`,
-      rule: t`It usually fired again within ${flapGap} after it had resolved (at least ${cases} times).`,
-      price: t`The price: it resolves that much later.`,
+      rule: t`It usually fired again within ${flapGap} of resolving (at least ${cases} times).`,
+      price: t`Trade-off: the alert resolves that much later.`,
     },
     standing: {
       name: t`standing`,
-      rule: t`It was repeated at least ${repeats} times, and no one acknowledged or silenced it.`,
-      price: t`The price: a missed notification is repeated later. The problem itself still needs an owner.`,
+      rule: t`It caused at least ${repeats} reminders, and no one acknowledged or silenced it.`,
+      price: t`Trade-off: if a notification is missed, its reminder comes later. The problem itself still needs an owner.`,
     },
     scattered: {
       name: t`scattered`,
-      rule: t`It usually caused ${burstGroups} or more separate notifications within ${burstLength} (at least ${cases} in all).`,
-      price: t`The price: an instance that fails later waits for the next message of its group.`,
+      rule: t`It usually caused ${burstGroups} or more separate notifications within ${burstLength} (at least ${cases} in total).`,
+      price: t`Trade-off: an instance that fails later waits for its group's next notification.`,
     },
     silenced: {
       name: t`always silenced`,
       rule: t`Its firings are spread over half of the period or more, and were silenced at least ${silencedPercent} % of the time.`,
-      price: t`The price: you no longer see when it fires.`,
+      price: t`Trade-off: you no longer see when the alert fires.`,
     },
   }
 
 export const objectionTexts: Readonly<Record<Objection, string>> = {
-  'one incident': t`No advice: this may have been one incident or one maintenance, and no pattern.`,
-  'some alerts': t`No advice: only some alerts of the rule are affected, so look for the cause there.`,
+  'one incident': t`No advice: this may have been a single incident or maintenance window rather than a pattern.`,
+  'some alerts': t`No advice: only some of the rule's alerts are affected, so look for the cause there.`,
   critical: t`No advice: the alert is critical, or may be, so look for its cause.`,
   'would never fire': t`No advice: with a longer wait, the rule would never have fired.`,
   acknowledged: t`No advice: a longer wait would have hidden an alert that someone acknowledged.`,
-  intended: t`No advice: its short repeat_interval looks intended.`,
+  intended: t`No advice: its short repeat_interval looks intentional.`,
 }

@@ -27,7 +27,7 @@ export function DayChart({ report: { days, total, timeZone } }: { readonly repor
   return (
     <figure className={classes.chart}>
       <figcaption>
-        {hasPrevious ? t`Notifications by day; left bars: the period before` : t`Notifications by day`}
+        {hasPrevious ? t`Notifications by day; left bars: the previous period` : t`Notifications by day`}
       </figcaption>
       <div className={classes.days}>
         <div className={classes.scale} aria-hidden>

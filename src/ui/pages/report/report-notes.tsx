@@ -13,14 +13,14 @@ const maxOpenGaps = 3
 export function Gaps({ report: { gaps } }: { readonly report: WireReport }) {
   if (gaps.length === 0) return null
   const causes = {
-    'no history': t`the history does not go back so far`,
+    'no history': t`the history does not go back that far`,
     stopped: t`the server was stopped`,
-    killed: t`the server was killed or had crashed`,
+    killed: t`the server was killed or crashed`,
     dropped: t`entries were dropped`,
   }
   return (
     <details className="quiet" open={gaps.length <= maxOpenGaps}>
-      <summary>{t`Times that are not counted`}</summary>
+      <summary>{t`Periods not counted`}</summary>
       <ul>
         {gaps.map(({ cause, from, to }) => (
           <li key={cause + to}>
@@ -37,7 +37,7 @@ export function Unused({ report }: { readonly report: WireReport }) {
   if (routes.length + receivers.length + silences.length === 0) return null
   return (
     <section>
-      <h2>{t`Reached by no alert in this period`}</h2>
+      <h2>{t`Unused in this period`}</h2>
       <ul>
         {routes.map(({ part, line, matchers, receiver }) => (
           <li key={`${part} ${line} ${matchers}`}>

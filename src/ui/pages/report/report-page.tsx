@@ -118,13 +118,15 @@ function Headline({ report }: { readonly report: WireReport }) {
       <h2>{plural(notifications, { one: '# notification', other: '# notifications' })}</h2>
       <p>
         {previous === undefined
-          ? t`The history does not cover the period before.`
-          : t`${previous} in the period before`}
+          ? t`The history does not cover the previous period.`
+          : t`${previous} in the previous period`}
       </p>
-      <p>{t`${weekend} at weekends`}</p>
-      <p>{plural(wakings, { one: '# waking at night (22:00–07:00)', other: '# wakings at night (22:00–07:00)' })}</p>
+      <p>{t`${weekend} on weekends`}</p>
+      <p>
+        {plural(wakings, { one: '# night-time wake-up (22:00–07:00)', other: '# night-time wake-ups (22:00–07:00)' })}
+      </p>
       {report.heartbeats.map(({ alertname, notifications: count }) => (
-        <p key={alertname} className="quiet">{t`Counted apart: ${count} for the heartbeat ${alertname}`}</p>
+        <p key={alertname} className="quiet">{t`Counted separately: ${count} for the heartbeat ${alertname}`}</p>
       ))}
       <p className="quiet">{report.timeZone}</p>
     </header>

@@ -61,7 +61,7 @@ function stepsText({ escalate }: Route): string {
 
 function groupingText(route: Route, labels: LabelSet): string {
   if (route.groupByAll) return t`Each alert in its own group.`
-  if (route.groupBy.length === 0) return t`All alerts of the route in one group.`
+  if (route.groupBy.length === 0) return t`All of the route's alerts form one group.`
   const present = groupLabelsFor(route, labels)
   const names = route.groupBy.map((name) => `${name} (${present.has(name) ? present.get(name) : t`absent`})`)
   return t`Grouped by ${formatList(names)}.`

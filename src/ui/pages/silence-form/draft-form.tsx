@@ -75,9 +75,9 @@ export function DraftForm({ draftState, buttonText, onSave, onCancel, renderTime
     } catch (error) {
       const isLost = error instanceof ApiError && error.kind === 'unreachable'
       const reason = isLost
-        ? t`The connection to the server failed. Try again: nothing is saved twice.`
+        ? t`The connection to the server failed. Try again: nothing will be saved twice.`
         : failureText(error)
-      setFailure(t`${reason} Your input is kept.`)
+      setFailure(t`${reason} Your input has been kept.`)
       if (breaksPolicy(error) && identity?.name && identity.role === 'admin') setOverrideReason(overrideReason ?? '')
     }
     setPhase('editing')
@@ -176,7 +176,7 @@ export function DraftForm({ draftState, buttonText, onSave, onCancel, renderTime
       </form>
       {phase === 'confirming' && (
         <DialogForm
-          title={t`Silence this much?`}
+          title={t`Silence this many alerts?`}
           description={previewText(preview)}
           submit={
             <Button type="submit" variant="primary">

@@ -39,7 +39,7 @@ describe('validation', () => {
     [
       'only matchers that match an absent label',
       { chips: parseChips('{team="",b=~".*"}') },
-      { chips: /without its label/ },
+      { chips: /lack its label/ },
     ],
     ['a negative matcher alone, which the server accepts', { chips: parseChips('team!="db"') }, {}],
     ['no creator and no comment, as in Alertmanager 0.35', { creator: ' ', comment: '\n' }, {}],

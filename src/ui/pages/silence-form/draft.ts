@@ -163,7 +163,7 @@ function contradictionError(matchers: readonly Matcher[]): string | undefined {
     listOtherHosts(one, other)
   const name =
     contradictoryLabel(matchers) ?? matchers.find((one) => matchers.some((other) => isOpposite(one, other)))?.name
-  return name && t`No alert can match all matchers of ${name}. Remove one of them.`
+  return name && t`No alert can satisfy all matchers for ${name}. Remove one of them.`
 }
 
 function endError(end: Instant | undefined, { start, now }: { readonly start: Instant; readonly now: Instant }) {
@@ -175,10 +175,10 @@ function endError(end: Instant | undefined, { start, now }: { readonly start: In
 function matchersError(chips: readonly Chip[]): string | undefined {
   const matchers = matchersOf(chips)
   if (chips.some(({ text }) => !/[=~{]/.test(text))) return t`Choose a label for each value, or remove the value.`
-  if (chips.length > matchers.length) return t`Correct or remove the invalid matcher.`
+  if (chips.length > matchers.length) return t`Fix or remove the invalid matcher.`
   if (matchers.length === 0) return t`Enter at least one matcher.`
   return matchers.every(matchesAbsent)
-    ? t`Each matcher also matches alerts without its label. Add one with a value.`
+    ? t`Every matcher also matches alerts that lack its label. Add a matcher with a value.`
     : contradictionError(matchers)
 }
 

@@ -92,7 +92,7 @@ function EditSilence({
       <SilenceForm draftState={draftState} replaced={replaced} beforeSave={beforeSave}>
         {scheduleId !== undefined && (
           <p>
-            {t`This form applies only to this one time. The silence repeats by a schedule:`}{' '}
+            {t`This form changes only this occurrence. The silence repeats on a schedule:`}{' '}
             <ScheduleLink id={scheduleId} />
           </p>
         )}

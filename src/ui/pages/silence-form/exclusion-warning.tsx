@@ -17,7 +17,7 @@ export function ExclusionWarning({ draftState: { draft, preview, change } }: { r
   return (
     <p className={classes.warning}>
       {count === 0
-        ? t`Later alerts are silenced only if they have the same ${names}, which looks like the id of one object.`
+        ? t`Future alerts are silenced only if they have the same ${names}, which looks like the ID of a single object.`
         : plural(count, {
             one: `# similar alert is not silenced because of ${texts}.`,
             other: `# similar alerts are not silenced because of ${texts}.`,

@@ -11,9 +11,9 @@ const alerts = [
 
 test.each([
   ['Crash pod=cart-0 serial=0 zone=a', /^undefined$/],
-  ['Crash zone=a', /even with another pod or serial\.$/],
-  ['pod=healthy', /even with another alertname\.$/],
-  ['Crash pod=~cart-.* serial=0 zone=a', /another pod, but only if/],
+  ['Crash zone=a', /even with a different pod or serial\.$/],
+  ['pod=healthy', /even with a different alertname\.$/],
+  ['Crash pod=~cart-.* serial=0 zone=a', /a different pod, as long as/],
   ['Crash pod=~cart-0|cart-1 serial=~0|1 zone=a', /combinations .* pod and serial\.$/],
 ])('what %s says about later alerts', (text, sentence) => {
   expect(`${laterAlertsText([readTypedMatchers(text)], alerts)}`).toMatch(sentence)

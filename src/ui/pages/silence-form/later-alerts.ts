@@ -26,14 +26,14 @@ export function laterAlertsText(sets: readonly (readonly Matcher[])[], listed: r
   const combined = open.flatMap((each) => each.combined)
   if (unmatched.length > 0) {
     const names = listNames(unmatched, 'disjunction')
-    return t`It also silences later alerts that match, even with another ${names}.`
+    return t`It also silences future alerts that match, even with a different ${names}.`
   }
   if (patterns.length > 0) {
     const names = listNames(patterns, 'disjunction')
-    return t`It also silences later alerts with another ${names}, but only if they satisfy all other matchers too.`
+    return t`It also silences future alerts with a different ${names}, as long as they satisfy all other matchers.`
   }
   if (combined.length === 0) return undefined
-  return t`It also silences later alerts with other combinations of the listed values of ${listNames(combined, 'conjunction')}.`
+  return t`It also silences future alerts with other combinations of the listed values of ${listNames(combined, 'conjunction')}.`
 }
 
 interface OpenLabels {

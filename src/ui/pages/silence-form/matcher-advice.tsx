@@ -80,7 +80,7 @@ export function SearchOffers({ draftState: { draft, change } }: { readonly draft
   if (offers.length === 0 || offers.some((offer) => textOf(offer) === textOf(draft))) return null
   return (
     <p className={classes.choices}>
-      {t`For maintenance, choose this instead. It covers later alerts too:`}
+      {t`For maintenance, choose this instead. It covers future alerts too:`}
       {offers.map((offer) => (
         <Button key={String(offer.names)} onClick={() => change({ chips: offer.chips, variants: offer.variants })}>
           {offerText(offer)}
@@ -96,9 +96,7 @@ function textOf(draft: Pick<SilenceDraft, 'chips' | 'variants'>): string {
 
 function offerText({ word, names, ignoresReceiver }: SearchOffer): string {
   const name = formatList(names, 'disjunction')
-  return ignoresReceiver
-    ? t`All alerts of the ${name} ${word}, for all receivers`
-    : t`All alerts of the ${name} ${word}`
+  return ignoresReceiver ? t`All alerts for ${name} ${word}, across all receivers` : t`All alerts for ${name} ${word}`
 }
 
 interface LabelQuestionProps {

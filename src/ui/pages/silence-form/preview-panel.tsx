@@ -57,9 +57,9 @@ export function PreviewPanel({ warning, preview, past, children }: PreviewPanelP
           >{t`Refresh`}</Button>
         </p>
       )}
-      <Alerts heading={t`Alerts that lose their silence`} alerts={preview.released} />
-      <Alerts heading={t`Alerts that it silences`} alerts={preview.matching} extra={preview.extra} />
-      <Alerts heading={t`Past alerts that it matches`} alerts={ended} isPast />
+      <Alerts heading={t`Alerts that will no longer be silenced`} alerts={preview.released} />
+      <Alerts heading={t`Alerts to be silenced`} alerts={preview.matching} extra={preview.extra} />
+      <Alerts heading={t`Matching past alerts`} alerts={ended} isPast />
     </section>
   )
 }

@@ -43,8 +43,8 @@ test.each<[string, string, RegExp | undefined]>([
     'Silences all 10 firing alerts, 2 of them critical. Already silenced: 1.',
     /all firing/,
   ],
-  ['alertname="Dsik"', 'Nothing that it matches fires now.', undefined],
-  ['{alertname="Odd",severity="critical"}', 'Nothing that it matches fires now.', undefined],
+  ['alertname="Dsik"', 'No firing alerts match.', undefined],
+  ['{alertname="Odd",severity="critical"}', 'No firing alerts match.', undefined],
   ['constructor=~".*c.*"', 'Silences 1 of 10 firing alerts.', undefined],
 ])('%s', (matchers, text, warning) => {
   const preview = previewFor(matchers)
@@ -55,7 +55,7 @@ test.each<[string, string, RegExp | undefined]>([
 
 test('without firing alerts', () => {
   expect(previewFor('a="b"', [])).toMatchObject({
-    text: 'Nothing that it matches fires now.',
+    text: 'No firing alerts match.',
     warning: undefined,
   })
 })

@@ -84,7 +84,7 @@ export function createPreview(
 export function previewText({ matching, total, critical, alreadySilenced }: Preview): string {
   const count = matching.length
   const firing = plural(total, { one: '# firing alert', other: '# firing alerts' })
-  if (count === 0) return t`Nothing that it matches fires now.`
+  if (count === 0) return t`No firing alerts match.`
   const scope = count === total ? t`all ${firing}` : t`${count} of ${firing}`
   const effect = critical === 0 ? t`Silences ${scope}.` : t`Silences ${scope}, ${criticalText(critical, count)}.`
   return alreadySilenced === 0 ? effect : t`${effect} Already silenced: ${alreadySilenced}.`
@@ -95,8 +95,10 @@ export function previewText({ matching, total, critical, alreadySilenced }: Prev
  */
 export function pastText({ from, count, rules, isPartial, receivers }: WirePastAlerts, now: Instant): string {
   const days = Math.max(1, Math.round((now - (from === undefined ? now : Date.parse(from))) / day))
-  const period = plural(days, { one: 'In the last day', other: 'In the last # days' })
-  if (count === 0) return isPartial ? '' : t`${period}: no such alert.`
+  const period = plural(days, { one: 'In the last 24 hours', other: 'In the last # days' })
+  if (count === 0 && isPartial) return ''
+  if (count === 0)
+    return plural(days, { one: 'No matches in the last 24 hours.', other: 'No matches in the last # days.' })
   const alerts = isPartial ? t`at least ${alertCountText(count)}` : alertCountText(count)
   const kinds = plural(rules, { one: '# rule', other: '# rules' })
   return receivers.length === 0
@@ -118,7 +120,10 @@ export function previewWarning(preview: Preview, misspelled: readonly Matcher[] 
   if (matchesEverything(preview)) return t`Matches every alert, including future ones. No notifications would be sent.`
   if (misspelled.length > 0) return t`Check the spelling of ${formatList(misspelled.map(matcherText), 'conjunction')}.`
   if (released.length > 0)
-    return plural(released.length, { one: '# alert loses its silence.', other: '# alerts lose their silence.' })
+    return plural(released.length, {
+      one: '# alert will no longer be silenced.',
+      other: '# alerts will no longer be silenced.',
+    })
   if (omitted > 0)
     return plural(omitted, {
       one: '# alert that you chose is not silenced.',

@@ -25,8 +25,8 @@ export function useRecount({ sets, matching }: Preview): () => Promise<string | 
     hasWarned.current = true
     await setAllGroups(services, present)
     return plural(added, {
-      one: 'Not saved yet: # more alert has begun to fire that this matches. Check the preview, and submit again.',
-      other: 'Not saved yet: # more alerts have begun to fire that this matches. Check the preview, and submit again.',
+      one: 'Not saved yet: # more matching alert has started firing. Check the preview, and submit again.',
+      other: 'Not saved yet: # more matching alerts have started firing. Check the preview, and submit again.',
     })
   }
 }

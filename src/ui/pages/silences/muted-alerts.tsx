@@ -31,8 +31,8 @@ export function MutedAlerts({ silenceId }: { readonly silenceId: string }) {
   if (alerts.length === 0) return null
   const comparison = compareAlerts(alerts.slice(0, maxAlerts), { isPartial: true, lineLength: 120 })
   return (
-    <section aria-label={t`What it muted`}>
-      <h2 className={classes.heading}>{t`What it muted`}</h2>
+    <section aria-label={t`Alerts it silenced`}>
+      <h2 className={classes.heading}>{t`Alerts it silenced`}</h2>
       <ul className={classes.list}>
         {alerts.slice(0, maxAlerts).map(({ fingerprint, labels, receivers, from, to }) => (
           <li key={fingerprint}>

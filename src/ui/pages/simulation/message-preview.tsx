@@ -28,10 +28,10 @@ export function MessagePreview({ yaml }: { readonly yaml: string }) {
       {failure}
     </p>
   )
-  if (preview === undefined) return problem || <p className="quiet">{t`Composing the messages…`}</p>
+  if (preview === undefined) return problem || <p className="quiet">{t`Rendering the messages…`}</p>
   const names = preview.missing.join(', ')
   const sources = {
-    firing: t`These alerts fire now.`,
+    firing: t`These alerts are currently firing.`,
     history: t`These alerts are from the history.`,
     samples: t`These are sample alerts.`,
   }
@@ -61,10 +61,12 @@ export function MessagePreview({ yaml }: { readonly yaml: string }) {
       <p className="quiet">
         {sources[preview.source]} {preview.hasCopy && t`The second alert is an altered copy of the first.`}{' '}
         {/(?:body|payload|form|headers|subject): *['"]?<secret>/i.test(yaml) &&
-          t`Templates that are hidden as secrets are not used. Open your file to see them.`}
+          t`Templates hidden as secrets are not used. Open your file to see them.`}
       </p>
       {names !== '' && (
-        <p className={classes.problem}>{t`The templates read what no alert of this receiver has: ${names}`}</p>
+        <p
+          className={classes.problem}
+        >{t`The templates use fields that none of this receiver's alerts have: ${names}`}</p>
       )}
       {preview.hints.map((hint) => (
         <p key={hint} className={classes.problem}>
@@ -105,7 +107,7 @@ function Message({ integration, fields, error }: WirePreviewMessage) {
           )}
         </div>
       )}
-      {fields.some(({ whole }) => whole) && <p className="quiet">{t`It was shortened to the limit of the service.`}</p>}
+      {fields.some(({ whole }) => whole) && <p className="quiet">{t`It was shortened to fit the service's limit.`}</p>}
       {fields.length > 0 && (
         <details>
           <summary>{t`All fields`}</summary>

@@ -52,7 +52,7 @@ export function SimulationPage() {
   return (
     <>
       <PageTitle>{t`Try a configuration`}</PageTitle>
-      {error !== null && <p role="alert">{isForbidden ? t`This page needs the role admin.` : error.message}</p>}
+      {error !== null && <p role="alert">{isForbidden ? t`This page requires the admin role.` : error.message}</p>}
       {data === undefined && error === null && <p className="quiet">{t`Loading the configuration…`}</p>}
       {data !== undefined && <SimulationForm initialText={data[0]} hasAdvice={'yaml' in params} schema={data[1]} />}
     </>
@@ -88,13 +88,13 @@ function SimulationForm({
   // The text may contain secrets, so the browser does not store it.
   useBlocker({
     disabled: text === initialText,
-    shouldBlockFn: () => !window.confirm(t`Leave this page, and discard the edited configuration?`),
+    shouldBlockFn: () => !window.confirm(t`Leave this page and discard your edits to the configuration?`),
   })
 
   return (
     <>
-      <p className="quiet">{t`This is a copy of the configuration in force, without its secrets and comments. Nothing here is saved, loaded or sent to receivers.`}</p>
-      {hasAdvice && <p>{t`The change from the report has been made in this copy.`}</p>}
+      <p className="quiet">{t`This is a copy of the running configuration, without its secrets and comments. Nothing here is saved, loaded or sent to receivers.`}</p>
+      {hasAdvice && <p>{t`The report's change has been applied to this copy.`}</p>}
       <div className={classes.toolbar} data-toolbar>
         <FileTrigger
           onSelect={(files) => void files?.[0]?.text().then((uploaded) => editor.current?.replace(uploaded))}
@@ -154,7 +154,7 @@ function SimulationForm({
                   {failure}
                 </p>
               )}
-              {hasErrors && <p className="quiet">{t`Correct the errors to see the routes.`}</p>}
+              {hasErrors && <p className="quiet">{t`Fix the errors to see the routes.`}</p>}
               {tree}
             </section>
           </TabPanel>

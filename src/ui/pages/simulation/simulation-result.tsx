@@ -20,10 +20,10 @@ const stops = {
 }
 
 const caveats = {
-  'config changed': t`The server has loaded a configuration in this time or the day before. If it had changes, they are among the differences.`,
-  'receivers failed': t`Receivers failed in this time. In the simulation, they accept everything at once.`,
-  cluster: t`What other replicas of the cluster sent while this one was down or cut off is not in this history, and counts as added.`,
-  'older alerts': t`Some alerts were firing before the replay begins. Their notifications may be at other times.`,
+  'config changed': t`The server loaded a configuration during this period or the day before. Any changes in it are included in the differences.`,
+  'receivers failed': t`Receivers failed during this period. In the simulation, they accept everything immediately.`,
+  cluster: t`Notifications that other replicas sent while this one was down or disconnected are not in this history, and count as added.`,
+  'older alerts': t`Some alerts were already firing before the replayed period. Their notification times may differ.`,
 }
 
 export function SimulationResult({
@@ -55,7 +55,7 @@ export function SimulationResult({
         <p
           key={`${receiver}/${integration}`}
           data-severity="critical"
-        >{t`${targetLabel(receiver, integration)} could not compose ${count} of its messages: ${error}`}</p>
+        >{t`${targetLabel(receiver, integration)} could not render ${count} of its messages: ${error}`}</p>
       ))}
       <AffectedAlerts
         title={t`Alerts that no receiver would have been notified of`}
@@ -68,7 +68,7 @@ export function SimulationResult({
         {...result.rerouted}
       />
       <AffectedAlerts
-        title={t`Alerts that a receiver would newly have been notified of`}
+        title={t`Additional alerts that a receiver would have been notified of`}
         severity="info"
         {...result.newlyNotified}
       />

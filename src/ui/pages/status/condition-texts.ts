@@ -12,31 +12,31 @@ interface ConditionText {
 export function conditionTexts(): Readonly<Record<ConditionName, ConditionText | undefined>> {
   return {
     TocsinAlertsRefused: {
-      title: t`Alerts are being refused`,
-      advice: t`No one is notified of the alerts of these clients. Correct their address, scheme or credentials, or the web configuration. Alerts that were firing stay so meanwhile.`,
+      title: t`Alerts are being rejected`,
+      advice: t`No one is notified of these clients' alerts. Fix their address, scheme or credentials, or the web configuration. Until then, alerts that were firing keep firing.`,
     },
     TocsinWebConfigurationRefused: {
       title: t`The web configuration is invalid`,
-      advice: t`The last valid one is still in effect, but the next start would fail. Correct the file. It needs no reload.`,
+      advice: t`The last valid one is still in effect, but the next start would fail. Fix the file. No reload is needed.`,
     },
     TocsinNotificationsFailing: {
-      title: t`Notifications fail`,
-      advice: t`Correct the errors that the table of receivers shows.`,
+      title: t`Notifications are failing`,
+      advice: t`Fix the errors shown in the receivers table.`,
     },
     TocsinDeadLetters: {
       title: t`Notifications were not delivered`,
-      advice: t`Correct the cause. Then send the dead letters again, or discard them.`,
+      advice: t`Fix the cause, then resend or discard the dead letters.`,
     },
     TocsinFallbackActive: {
-      title: t`A fallback stands in`,
-      advice: t`Correct the errors that the table of receivers shows.`,
+      title: t`A fallback is standing in`,
+      advice: t`Fix the errors shown in the receivers table.`,
     },
     TocsinScheduleFailing: {
       title: t`Schedules cannot create their silences`,
-      advice: t`The calendar of silences has the reasons.`,
+      advice: t`See the silence calendar for the reasons.`,
     },
     TocsinConfigurationsDiffer: {
-      title: t`These replicas have another configuration`,
+      title: t`These replicas have a different configuration`,
       advice: t`One alert may open two incidents. Give all replicas the same file, and reload each.`,
     },
     TocsinInternalErrors: {

@@ -68,7 +68,7 @@ function RateLimit({ rateLimit, digest }: WireReceiverRecord) {
 }
 
 function Digest({ alerts, dueAt }: NonNullable<WireReceiverRecord['digest']>) {
-  const waiting = plural(alerts, { one: '# alert waits', other: '# alerts wait' })
+  const waiting = plural(alerts, { one: '# alert is waiting', other: '# alerts are waiting' })
   return (
     <div>
       <strong>

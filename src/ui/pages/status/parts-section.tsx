@@ -10,7 +10,7 @@ export function PartsSection() {
   const versions = { current: t`current version`, 'last good': t`last good version`, none: t`none` }
   return (
     <section aria-labelledby="parts">
-      <h2 id="parts">{t`Parts of the configuration`}</h2>
+      <h2 id="parts">{t`Configuration parts`}</h2>
       <table className={classes.table}>
         <thead>
           <tr>

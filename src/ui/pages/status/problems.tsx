@@ -53,12 +53,12 @@ export function Problems() {
       <PartProblems config={config} />
       {data.reassignedShifts?.map(({ rota, receiver, previous }) => (
         <Problem key={rota} severity="warning" title={t`A reload has put ${receiver} on call for ${rota}`}>
-          <p>{t`Until then, ${previous} was on call. To change the members from a later time on, restore the list and add a rotation.`}</p>
+          <p>{t`Until then, ${previous} was on call. To change the members at a later date, restore the list and add a rotation.`}</p>
           <Link to="/on-call">{t`On call`}</Link>
         </Problem>
       ))}
       {data.ignoredOverrides?.map(({ id, receiver, by, problem = '' }) => (
-        <Problem key={id} severity="warning" title={t`${by} does not replace ${receiver}`}>
+        <Problem key={id} severity="warning" title={t`${by} is not covering for ${receiver}`}>
           <p>{t`Since a reload, this override has no effect, so ${receiver} is paged: ${problem}.`}</p>
           <Link to="/on-call">{t`Overrides`}</Link>
         </Problem>
@@ -74,39 +74,39 @@ export function Problems() {
         </Problem>
       )}
       {cluster?.engine?.problem !== undefined && (
-        <Problem severity="warning" title={t`The engine of the cluster cannot be used`}>
+        <Problem severity="warning" title={t`The cluster engine is unavailable`}>
           <p>
             {t`The problem is: ${cluster.engine.problem}.`}{' '}
             {cluster.problem === undefined
-              ? t`Meanwhile, the replicas reach each other as peers.`
-              : t`Until it is solved, notifications may be sent more than once.`}
+              ? t`In the meantime, the replicas communicate as peers.`
+              : t`Until this is fixed, notifications may be sent more than once.`}
           </p>
         </Problem>
       )}
       {cluster?.problem !== undefined && cluster.engine?.problem === undefined && (
         <Problem severity="warning" title={t`Notifications may be sent more than once`}>
-          <p>{t`In the cluster, ${cluster.problem}. It may be down. If it is running, it notifies, too, until the replicas reach each other again.`}</p>
+          <p>{t`In the cluster, ${cluster.problem}. It may be down. If it is running, it also sends notifications until the replicas reconnect.`}</p>
         </Problem>
       )}
       {cluster?.bypassesLogins && (
-        <Problem severity="warning" title={t`The cluster port needs no login`}>
+        <Problem severity="warning" title={t`The cluster port has no authentication`}>
           <p>
             <Trans>
-              Whoever reaches it can read all alerts and create any silence, regardless of roles and the silence policy.
-              Require certificates with <code className="mono">--cluster.tls-config</code>, or close it with{' '}
+              Anyone who can reach it can read all alerts and create any silence, regardless of roles and the silence
+              policy. Require certificates with <code className="mono">--cluster.tls-config</code>, or close it with{' '}
               <code className="mono">--cluster.listen-address=</code>.
             </Trans>
           </p>
         </Problem>
       )}
       {cluster?.clockOffset !== undefined && (
-        <Problem severity="warning" title={t`The clock of this machine is wrong`}>
-          <p>{t`The clocks of the other replicas of the cluster are ${clockOffsetText(cluster.clockOffset)}. Check the time on this machine.`}</p>
+        <Problem severity="warning" title={t`This machine's clock is wrong`}>
+          <p>{t`The other replicas' clocks are ${clockOffsetText(cluster.clockOffset)}. Check the time on this machine.`}</p>
         </Problem>
       )}
       {data.clockDifference !== undefined && (
-        <Problem severity="warning" title={t`The clocks of this server and of a client differ`}>
-          <p>{t`Firing alerts arrive after their end, so no one is notified of them. The clocks differ by at least ${data.clockDifference} seconds. Check the time on this machine and on those that send alerts.`}</p>
+        <Problem severity="warning" title={t`A client's clock differs from this server's`}>
+          <p>{t`Firing alerts arrive already expired, so no one is notified of them. The clocks differ by at least ${data.clockDifference} seconds. Check the time on this machine and on those that send alerts.`}</p>
         </Problem>
       )}
       {data.defaultExternalURL !== undefined && <LinkProblem url={data.defaultExternalURL} />}
@@ -138,11 +138,11 @@ function PartProblems({
   return (
     <>
       {kubernetesProblem !== undefined && (
-        <Problem severity={areResourcesMissing ? 'critical' : 'warning'} title={t`Requests to Kubernetes fail`}>
+        <Problem severity={areResourcesMissing ? 'critical' : 'warning'} title={t`Requests to Kubernetes are failing`}>
           <p>
             {areResourcesMissing
-              ? t`The routes of the teams are missing, because their resources have never been read. Their alerts go to other receivers.`
-              : t`The resources that were read before are still in effect.`}
+              ? t`The teams' routes are missing, because their resources have never been loaded. Their alerts go to other receivers.`
+              : t`Previously loaded resources are still in effect.`}
           </p>
           <Report text={kubernetesProblem} />
         </Problem>
@@ -171,8 +171,8 @@ function LinkProblem({ url }: { readonly url: string }) {
     <Problem severity="warning" title={t`Links in notifications may not work`}>
       <p>
         <Trans>
-          All links, including those to acknowledge an alert, begin with <code className="mono">{url}</code>. You have
-          opened this page at another address. If your team uses that address too, start Tocsin with{' '}
+          All links, including those to acknowledge an alert, begin with <code className="mono">{url}</code>. You opened
+          the web UI at a different address. If your team uses that address too, start Tocsin with{' '}
           <code className="mono">{flag}</code>.
         </Trans>{' '}
         {path !== '' && t`If a proxy removes the path from requests, also set --web.route-prefix=/.`}

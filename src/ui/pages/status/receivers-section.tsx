@@ -42,7 +42,7 @@ export function ReceiversSection() {
           </tbody>
         </table>
       )}
-      <p className="quiet">{t`Since the start of the server.`}</p>
+      <p className="quiet">{t`Since the server started.`}</p>
     </section>
   )
 }
@@ -64,7 +64,7 @@ function Row({ row: { receiver, integration, onCall, state } }: { readonly row: 
           <td>
             {integrationLabel(integration)}
             {state === 'failing' && <strong className={classes.failing}> {t`failing`}</strong>}
-            {state === 'partial' && <strong className={classes.failing}> {t`sent only in part`}</strong>}
+            {state === 'partial' && <strong className={classes.failing}> {t`only partly sent`}</strong>}
           </td>
           <td data-label={t`Last success`}>
             {integration.lastSent === undefined ? (

@@ -48,7 +48,7 @@ export function ServerSection() {
           {engine !== undefined && (
             <span className="quiet">
               {' '}
-              · {engine.problem === undefined ? t`engine connected` : t`engine not usable`}
+              · {engine.problem === undefined ? t`engine connected` : t`engine unavailable`}
             </span>
           )}
           {members.length > 1 && (

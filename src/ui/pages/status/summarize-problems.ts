@@ -35,8 +35,8 @@ export function summarizeProblems({
   const parts = config.parts?.filter(({ error }) => error !== undefined).length ?? 0
   const has = (...some: readonly ConditionName[]): number => Number(some.some((rule) => rules.includes(rule)))
   const problems = [
-    { count: has('TocsinAlertsRefused'), text: t`alerts are being refused` },
-    { count: has('TocsinAlertsArriveEnded'), text: t`alerts arrive after their end` },
+    { count: has('TocsinAlertsRefused'), text: t`alerts are being rejected` },
+    { count: has('TocsinAlertsArriveEnded'), text: t`alerts arrive already expired` },
     { count: failing, text: plural(failing, { one: '# failing receiver', other: '# failing receivers' }) },
     { count: deadLetters, text: plural(deadLetters, { one: '# dead letter', other: '# dead letters' }) },
     { count: config.refused === undefined ? 0 : 1, text: t`configuration rejected` },
@@ -49,7 +49,7 @@ export function summarizeProblems({
     { count: parts, text: plural(parts, { one: '# rejected part', other: '# rejected parts' }) },
     {
       count: ignoredOverrides,
-      text: plural(ignoredOverrides, { one: '# override without effect', other: '# overrides without effect' }),
+      text: plural(ignoredOverrides, { one: '# ineffective override', other: '# ineffective overrides' }),
     },
   ].filter(({ count }) => count > 0)
   return {

@@ -47,7 +47,7 @@ export function AcknowledgeDialog({ fingerprints, refusal, onClose }: Acknowledg
   return (
     <DialogForm
       title={plural(fingerprints.length, { one: 'Acknowledge # alert', other: 'Acknowledge # alerts' })}
-      description={t`An acknowledged alert is not escalated. A group is not repeated while all of its alerts are acknowledged. New and resolved alerts are still reported.`}
+      description={t`Acknowledged alerts do not escalate. No reminders are sent while all of a group's alerts are acknowledged. New and resolved alerts are still reported.`}
       submit={
         <Button type="submit" variant="primary" disabled={isPending || createdBy === ''}>{t`Acknowledge`}</Button>
       }

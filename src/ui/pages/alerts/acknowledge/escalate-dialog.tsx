@@ -65,12 +65,12 @@ export function EscalateDialog({
   const receivers = listed(onRequest.map((each) => rotaLabel(each, rotas?.find(({ name }) => name === each)?.onCall)))
   const isOutdated = error instanceof ApiError && error.status === 409
   const failure = isOutdated
-    ? t`The next step has changed, so you have paged no one. Close this dialog to see who has been notified.`
+    ? t`The next step has changed, so no one was paged. Close this dialog to see who has been notified.`
     : error && failureText(error)
   return (
     <DialogForm
       title={t`Escalate now`}
-      description={t`Pages ${receivers} at once. The escalated alerts are then not acknowledged, and later steps come earlier.`}
+      description={t`Pages ${receivers} immediately. The escalated alerts are then unacknowledged, and later steps happen sooner.`}
       submit={
         <Button
           type="submit"

@@ -23,7 +23,7 @@ export function GroupChoice({ group, setGroup }: ReturnType<typeof useExtent>) {
   return (
     <label className={classes.groupChoice}>
       <input type="checkbox" checked={group} onChange={(event) => setGroup(event.currentTarget.checked)} />
-      {t`Also alerts that join this group, unless more severe`}
+      {t`Include alerts that join this group, unless more severe`}
     </label>
   )
 }

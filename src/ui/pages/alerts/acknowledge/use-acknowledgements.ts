@@ -42,7 +42,7 @@ export function useAcknowledgementChanges() {
   const remove = (fingerprints: readonly string[]): void => {
     const query = (batch: readonly string[]) => new URLSearchParams(batch.map((each) => ['fingerprint', each]))
     inBatches(fingerprints, (batch) => client.request(`${path}?${query(batch)}`, { method: 'DELETE' })).then(
-      () => toasts.done(t`Notifications are repeated again.`),
+      () => toasts.done(t`Reminders will resume.`),
       (error) => toasts.failed(failureText(error)),
     )
   }

@@ -23,7 +23,7 @@ export function AlertExplanation({ fingerprint }: { readonly fingerprint: string
   // The section has a minimum height even when it is empty, so the list below it moves less when the response arrives.
   return (
     <section className={classes.explanation} aria-label={t`Notifications`}>
-      {error !== null && <p>{t`The notifications of this alert could not be loaded: ${error.message}`}</p>}
+      {error !== null && <p>{t`This alert's notifications could not be loaded: ${error.message}`}</p>}
       {data && assumes === undefined && outcomes.length > 0 && <OutcomeTable explanation={data} />}
       {gaps.map((gap) => (
         <p key={gap.to}>
@@ -33,7 +33,7 @@ export function AlertExplanation({ fingerprint }: { readonly fingerprint: string
       {flapping !== undefined && (
         <p>
           <Trans>
-            <strong>Flapping:</strong> it began to fire {flapping} times within an hour.
+            <strong>Flapping:</strong> it started firing {flapping} times within an hour.
           </Trans>
         </p>
       )}
@@ -48,7 +48,7 @@ export function AlertTimeline({ fingerprint }: { readonly fingerprint: string })
       {data !== undefined && <LifeAxis explanation={data} />}
       {data !== undefined && data.history.length > 0 && <Events history={data.history} />}
       {data !== undefined && <ExplanationTree explanation={data} />}
-      <Link to="/history" search={{ fingerprint: [fingerprint] }}>{t`All history of this alert`}</Link>
+      <Link to="/history" search={{ fingerprint: [fingerprint] }}>{t`Full history of this alert`}</Link>
     </div>
   )
 }

@@ -14,7 +14,7 @@ export function DeliveryProblems({ failures, escalation }: Pick<GroupFacts, 'fai
         const { fallback } = integration
         return (
           <span key={name} className={classes.failure} title={`${integrationLabel(integration)}: ${error}`}>
-            {fallback === undefined ? t`${name} is failing` : t`${name} is failing, and ${fallback} stands in`}
+            {fallback === undefined ? t`${name} is failing` : t`${name} is failing, and ${fallback} is standing in`}
           </span>
         )
       })}

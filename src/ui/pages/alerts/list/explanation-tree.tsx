@@ -10,7 +10,7 @@ export function ExplanationTree({ explanation }: { readonly explanation: WireExp
   if (routes === undefined) return null
   return (
     <details className={classes.tree}>
-      <summary>{t`Way through the routes`}</summary>
+      <summary>{t`Routing path`}</summary>
       <ul>
         <RouteLine route={routes} />
       </ul>

@@ -50,7 +50,7 @@ export function DayChart({ chips }: { readonly chips: readonly Chip[] }) {
         <span>{formatNumber(most)}</span>
         <span>0</span>
       </span>
-      <nav className={classes.bars} aria-label={t`New alerts of the last 24 hours`}>
+      <nav className={classes.bars} aria-label={t`New alerts in the last 24 hours`}>
         {bars.map((bar) => {
           if (bar.total === 0) return <span key={bar.start} className={classes.bar} />
           const text = `${timeOf(bar)}: ${barText(bar)}`

@@ -67,9 +67,9 @@ export function LabelPanel({ alerts, counts, counted, onPick }: LabelPanelProps)
     () => rankLabels(counted ?? new LabelVocabulary(() => alerts.map(({ labels }) => labels)), total),
     [alerts, counted, total],
   )
-  if (labels.length === 0) return <p className="quiet">{t`No label divides these alerts.`}</p>
+  if (labels.length === 0) return <p className="quiet">{t`No label splits these alerts into groups.`}</p>
   return (
-    <dl className={classes.panel} aria-label={t`Counts of labels`}>
+    <dl className={classes.panel} aria-label={t`Label counts`}>
       {labels.map(({ name, values, hidden }) => {
         const shorten = shortenValues(
           values.map(({ text }) => text),

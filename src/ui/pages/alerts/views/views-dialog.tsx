@@ -48,7 +48,7 @@ export function ViewsDialog({ view, onClose }: ViewsDialogProps) {
           {isKnown ? t`Replace` : t`Save`}
         </Button>
       </form>
-      {view.search !== '' && <p>{t`A view keeps matchers, but not the words of a search.`}</p>}
+      {view.search !== '' && <p>{t`A view saves matchers, but not search terms.`}</p>}
       {views.length > 0 && (
         <ul className={classes.views} aria-label={t`Your views`}>
           {views.map((each) => (

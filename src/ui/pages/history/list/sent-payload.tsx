@@ -23,8 +23,8 @@ export function SentPayload({ id, instance }: { readonly id: number; readonly in
     staleTime: Number.POSITIVE_INFINITY,
   })
   if (isMisdirected(error) && instance !== undefined)
-    return <p role="alert">{t`Only the replica ${instance} has what was sent, and the request has not reached it.`}</p>
-  if (error !== null) return <p role="alert">{t`What was sent could not be loaded: ${error.message}`}</p>
+    return <p role="alert">{t`Only replica ${instance} has the sent content, and the request did not reach it.`}</p>
+  if (error !== null) return <p role="alert">{t`The sent content could not be loaded: ${error.message}`}</p>
   if (data === undefined) return null
   const text = indented(data.payload)
   const source = (
@@ -44,9 +44,9 @@ export function SentPayload({ id, instance }: { readonly id: number; readonly in
       ) : (
         <>
           <MailView subject={data.mail.subject ?? ''} html={data.mail.html ?? ''} text={data.mail.text ?? ''} />
-          {text.endsWith('…') && <p className="quiet">{t`The history keeps only the beginning of a long mail.`}</p>}
+          {text.endsWith('…') && <p className="quiet">{t`The history keeps only the beginning of a long email.`}</p>}
           <details>
-            <summary>{t`As it was transferred`}</summary>
+            <summary>{t`Raw source`}</summary>
             {source}
           </details>
         </>

@@ -60,7 +60,7 @@ test('each condition can be removed', () => {
     'Search all groups',
     'Search all receivers',
     'Search everything, not only alerts',
-    'Search the whole time',
+    'Search all time',
   ])
   while (relaxationsOf(view).length > 0) view = { ...view, ...relaxationsOf(view)[0]?.change }
   expect(view).toEqual({ ...readHistoryView({}), hasUnchanged: true })

@@ -204,7 +204,7 @@ export function relaxationsOf(view: HistoryView): readonly Relaxation[] {
     },
     !view.hasUnchanged &&
       canHaveUnchanged(topic) && { text: t`Include checks that sent nothing`, change: { hasUnchanged: true } },
-    range !== 'all' && { text: t`Search the whole time`, change: anyTime },
+    range !== 'all' && { text: t`Search all time`, change: anyTime },
   ]
   return relaxations.filter((each) => each !== false)
 }

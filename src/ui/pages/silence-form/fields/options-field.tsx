@@ -12,7 +12,7 @@ const { expireWhenIdle, remindBefore, renotify } = silenceAnnotations
 const fields = [
   { name: expireWhenIdle, label: t`Expire when no alert has matched for`, values: ['5m', '15m', '1h', '1d', '0'] },
   { name: remindBefore, label: t`Remind before the end (needs silence_events)`, values: ['15m', '1h', '1d', '0'] },
-  { name: renotify, label: t`Notify again of alerts that still fire`, values: ['true', 'false'] },
+  { name: renotify, label: t`Notify again about alerts that are still firing`, values: ['true', 'false'] },
 ]
 
 const valueTexts = new Map([

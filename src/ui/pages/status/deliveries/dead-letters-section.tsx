@@ -26,7 +26,7 @@ export function DeadLettersSection() {
       <h2 id="dead-letters">
         {t`Dead letters`} <span className="quiet">{data.length}</span>
       </h2>
-      <span className="quiet">{t`These notifications were not delivered. While their alerts fire, each flush tries again.`}</span>
+      <span className="quiet">{t`These notifications were not delivered. Each flush retries them while their alerts are firing.`}</span>
       <ul className={classes.letters}>
         {data.slice(0, shown).map((letter) => (
           <li key={letter.id}>
@@ -58,9 +58,9 @@ function Description({ letter }: { readonly letter: WireDeadLetter }) {
           </span>
         </div>
       ))}
-      {others > 0 && <div className="quiet">{t`Further alerts: ${others}`}</div>}
+      {others > 0 && <div className="quiet">{t`Other alerts: ${others}`}</div>}
       {truncatedAlerts > 0 && (
-        <div className="quiet">{t`Alerts that did not fit, and are not sent again: ${truncatedAlerts}`}</div>
+        <div className="quiet">{t`Alerts that did not fit and will not be resent: ${truncatedAlerts}`}</div>
       )}
     </div>
   )

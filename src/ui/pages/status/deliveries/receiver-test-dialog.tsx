@@ -78,7 +78,7 @@ function Attempt({ attempt }: { readonly attempt: WireTestAttempt }) {
       {error === undefined ? (
         <span className={classes.accepted}>{t`accepted in ${took} ms`}</span>
       ) : (
-        <span className={classes.failed}>{isPartial ? t`sent only in part: ${error}` : t`failed: ${error}`}</span>
+        <span className={classes.failed}>{isPartial ? t`only partly sent: ${error}` : t`failed: ${error}`}</span>
       )}
       <WebhookHint error={error} />
       {response !== undefined && <pre>{`HTTP ${response.status}\n${response.body}`}</pre>}

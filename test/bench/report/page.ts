@@ -63,29 +63,29 @@ It stores each alert before it responds (with an fsync once a second), and keeps
 
 ## An ordinary installation
 
-\`day\` plays two hours of an ordinary day within a minute: 1,000 alerts are resent, replaced, notified and listed, with 80 routes and 50 silences. Its CPU time is for each played minute.
-The other rows are the first work after a start, when V8 has not compiled the code yet.
+\`day\` plays two hours of an ordinary day within a minute: 1,000 alerts are resent, replaced, sent and listed, with 80 routes and 50 silences. Its CPU time is per simulated minute.
+The other rows measure the first work after startup, before V8 has compiled the code.
 
 ${table(ordinary)}
 
-Node.js itself accounts for much of the memory and of the start. With a memory limit, Tocsin [needs less](reference/operation.md#memory).
+Node.js itself accounts for much of the memory use and startup time. With a memory limit, Tocsin [needs less](reference/operation.md#memory).
 
 ## Under load
 
-These rows follow a warm-up.
+These rows are measured after a warm-up.
 
 ### Where Tocsin is ahead
 
 ${table(ahead)}
 
-The rate of new alerts leaves out the history's deferred indexing; with it, Tocsin is behind (\`ordinary-new\`). Reads reuse cached JSON.
+The rate of new alerts excludes the history's deferred indexing; with it, Tocsin is behind (\`ordinary-new\`). Reads reuse cached JSON.
 
 ### Where Tocsin is behind${level.length > 0 ? ', or level' : ''}
 
 ${table([...level, ...behind])}
 
-A silence is flushed to the disk before it is confirmed. A reload parses YAML in JavaScript, and checks more. One thread makes all decisions, so more cores gain little.
-In \`notifications-sustained\`, that thread allocates ${withUnit(own[0]?.of.tocsin?.values ?? [], 'kB')} for each notification, which hardly depends on the machine.
+A silence is flushed to disk before it is confirmed. A reload parses YAML in JavaScript, and runs more checks. One thread makes all decisions, so extra cores help little.
+In \`notifications-sustained\`, that thread allocates ${withUnit(own[0]?.of.tocsin?.values ?? [], 'kB')} per notification, which hardly depends on the machine.
 
 ### Memory with many alerts
 
@@ -99,11 +99,11 @@ ${stormSection(result)}
 
 ## The web UI
 
-With 100,000 alerts in 5,000 groups and 10,000 silences, in Chromium with an empty cache. The packaged Alertmanager has no page to compare with.
+With 100,000 alerts in 5,000 groups and 10,000 silences, in Chromium with an empty cache. The packaged Alertmanager has no web UI to compare with.
 
 ${ownTable('page')}
 
-An open page adds this much to the resident memory of a server with 1,000 alerts (\`open-page\`). The other figures of memory are without a page.
+An open web UI adds this much to the resident memory of a server with 1,000 alerts (\`open-page\`). The other memory figures are measured with it closed.
 
 ${ownTable('open-page')}
 
@@ -115,7 +115,7 @@ ${ownTable('report')}
 
 ## A month
 
-In \`month\`, the server's clock skips an hour at a time, and groups are flushed once an hour. All alerts are replaced each day by alerts with new labels. They go to a rota with two escalation steps, or to a receiver with a rate limit.
+In \`month\`, the server's clock skips an hour at a time, and groups are flushed once an hour. All alerts are replaced each day by alerts with new labels. They go to a rota with two escalation steps, or to a rate-limited receiver.
 People acknowledge and silence some of them, and the configuration is reloaded daily. The history is kept for ${retentionDays} days.
 
 ${scenarios
@@ -138,8 +138,8 @@ function stormSection({ scenarios }: BenchResult): string {
     ])
   return `## A storm
 
-One team's alerts arrive at once, each in a group of its own, while another team gets a new alert every 250 ms. Each cell has Tocsin's figure from one round, and then Alertmanager's.
-Alertmanager has the same integration, without Tocsin's options, so its rows also show how much the figures vary.
+One team's alerts arrive at once, each in its own group, while another team gets a new alert every 250 ms. Each cell shows Tocsin's figure from one round, followed by Alertmanager's.
+Alertmanager uses the same integration, without Tocsin's options, so its rows also show how much the figures vary.
 
 ${tableOf([["The storm's receiver", "The other team's page is late by", 'CPU time', 'Peak of memory'], ...rows])}`
 }
@@ -198,6 +198,6 @@ All figures are from one run of \`npm run bench -- --write\` on ${date}: Tocsin 
 ${figure(memory / 2 ** 30)} GiB, under ${system.split(' ')[0]}. \`npm run bench -- SCENARIO\` repeats one scenario.
 
 The servers are measured over HTTP, in turn, with their defaults, the same configuration and the same requests. The load, the server and the webhook share the cores.
-An alert has 12 labels and 3 annotations, about 850 bytes. Each round has a new process and a new data directory, and checks that the work was done.
-A figure is the median of up to ${Math.max(...scenarios.map(({ rounds }) => rounds))} rounds, followed by the lowest and the highest. On a virtual machine, the load of its host changes times by a factor of up to two.`
+An alert has 12 labels and 3 annotations, about 850 bytes. Each round uses a new process and data directory, and checks that the work was done.
+Each figure is the median of up to ${Math.max(...scenarios.map(({ rounds }) => rounds))} rounds, followed by the lowest and the highest. On a virtual machine, host load changes timings by a factor of up to two.`
 }

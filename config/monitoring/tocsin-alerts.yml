@@ -21,7 +21,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Firing alerts arrive after their end, so no one is notified of them{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Check the time on this machine and on those that send alerts.
+          description: Check the clocks on this machine and on those sending alerts.
       - alert: TocsinConfigurationRefused
         expr: alertmanager_config_last_reload_successful == 0 and on (job, instance) tocsin_build_info
         for: 5m
@@ -29,7 +29,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The new configuration was refused, and the previous one stays in force{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Correct what `tocsin check-config` lists, and reload.
+          description: Fix the errors `tocsin check-config` lists, then reload.
       - alert: TocsinWebConfigurationRefused
         expr: tocsin_problem{rule="TocsinWebConfigurationRefused"} == 1
         for: 5m
@@ -37,7 +37,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The web configuration is invalid. The last valid one stays in force, but the next start would fail{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Correct what `tocsin check-config` lists for that file.
+          description: Fix the errors `tocsin check-config` lists for that file.
       - alert: TocsinConfigurationPartRefused
         expr: tocsin_config_part_refused == 1
         for: 5m
@@ -45,7 +45,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}A part of the configuration was refused{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Correct the part. The Status tab says whether an earlier version is in force.
+          description: Fix the part. The Status tab shows whether an earlier version is in use.
       - alert: TocsinKubernetesRequestsFailing
         expr: tocsin_kubernetes_up == 0
         for: 15m
@@ -53,7 +53,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Requests to Kubernetes fail, so changes of AlertmanagerConfig resources are missed{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Check the API server, and the rights of the service account.
+          description: Check the API server and the service account's permissions.
       - alert: TocsinNotificationsFailing
         expr: sum by (job, instance, integration) (rate(alertmanager_notifications_failed_total[10m])) > 0 and on (job, instance) tocsin_problem{rule="TocsinNotificationsFailing"} == 1
         for: 5m
@@ -61,7 +61,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Notifications fail{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Correct the error that the Status tab shows for the receiver.
+          description: Fix the receiver's error, shown on the Status tab.
       - alert: TocsinDeadLetters
         expr: tocsin_dead_letters > 0
         for: 5m
@@ -69,7 +69,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Notifications were not delivered, and are kept as dead letters{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: '`tocsin dead-letter` lists them. Correct the cause, and send them again or discard them.'
+          description: '`tocsin dead-letter` lists them. Fix the cause, then resend or discard them.'
       - alert: TocsinFallbackActive
         expr: tocsin_fallback_active == 1
         for: 5m
@@ -77,7 +77,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}A receiver fails, and its fallback stands in{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Correct the error that the Status tab shows for the receiver.
+          description: Fix the receiver's error, shown on the Status tab.
       - alert: TocsinScheduleFailing
         expr: tocsin_schedules{state="failing"} > 0
         for: 15m
@@ -85,7 +85,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Schedules cannot create their silences{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: '`tocsin schedule` and the calendar have the reasons.'
+          description: '`tocsin schedule` and the calendar show why.'
       - alert: TocsinCannotWrite
         expr: tocsin_problem{rule="TocsinCannotWrite"} == 1
         for: 1m
@@ -93,7 +93,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The state cannot be stored. New silences are refused, and a restart may repeat notifications{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Check the space and the permissions of `--storage.path`.
+          description: Check the free space and permissions of `--storage.path`.
       - alert: TocsinDiskStalled
         expr: tocsin_storage_stalled == 1
         for: 1m
@@ -101,14 +101,14 @@ groups:
           severity: critical
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The disk does not respond. Notifications go on, but a restart would lose recent alerts{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Check the volume of `--storage.path`.
+          description: Check the volume that holds `--storage.path`.
       - alert: TocsinStateQuarantined
         expr: tocsin_storage_quarantined_total > 0
         labels:
           severity: warning
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Damaged data was quarantined{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Check that no silence is missing. The damaged file is still in `--storage.path`.
+          description: Check for missing silences. The damaged file is still in `--storage.path`.
       - alert: TocsinClusterDegraded
         expr: tocsin_problem{rule="TocsinClusterDegraded"} == 1 unless on (job, instance) tocsin_engine_up == 0
         for: 10m
@@ -116,7 +116,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Instances do not reach each other, so notifications may be sent more than once{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Check that all replicas run, their `--cluster.peer` flags, and that port 9094 is open for TCP and UDP.
+          description: Check that all replicas are running, their `--cluster.peer` flags are correct, and port 9094 is open for TCP and UDP.
       - alert: TocsinEngineDown
         expr: tocsin_engine_up == 0
         for: 5m
@@ -132,7 +132,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The replicas have different configurations, so one alert may open two incidents{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Give all replicas the same file, and reload each.
+          description: Give all replicas the same file, and reload each one.
       - alert: TocsinClockWrong
         expr: tocsin_problem{rule="TocsinClockWrong"} == 1
         for: 15m
@@ -140,7 +140,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The clock of this machine differs from those of the other replicas{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Check the time on this machine.
+          description: Check this machine's clock.
       - alert: TocsinInternalErrors
         expr: increase(tocsin_assertions_failed_total[15m]) > 0 or (tocsin_assertions_failed_total and on (job, instance) tocsin_problem{rule="TocsinInternalErrors"} == 1)
         labels:
@@ -155,14 +155,14 @@ groups:
           severity: critical
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Tocsin cannot be scraped, and may not be sending notifications{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Check that it runs, and the scrape job's address and credentials.
+          description: Check that Tocsin is running, and verify the scrape job's address and credentials.
       - alert: TocsinRestartsOften
         expr: changes(process_start_time_seconds[1h]) > 3 and time() - process_start_time_seconds < 1200 and on (job, instance) tocsin_build_info
         labels:
           severity: warning
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Tocsin has restarted more than three times in an hour{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: See the end of its log, and its limit of memory.
+          description: Check its memory limit and the end of its log.
       - alert: TocsinNotificationsSlow
         expr: (histogram_quantile(0.9, sum by (job, instance, integration, le) (rate(alertmanager_notification_latency_seconds_bucket[10m]))) > 10 unless histogram_quantile(0.9, sum by (job, instance, integration, le) (rate(alertmanager_notification_latency_seconds_bucket[2m]))) <= 10) and on (job, instance) tocsin_build_info
         for: 15m
@@ -170,14 +170,14 @@ groups:
           severity: warning
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}One in ten notifications takes more than ten seconds{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Check the service of the integration, and the network on the way.
+          description: Check the integration's service and the network path to it.
       - alert: TocsinNoticesDropped
         expr: increase(tocsin_notices_total{result="dropped"}[10m]) > 0 or (tocsin_notices_total{result="dropped"} unless last_over_time(tocsin_notices_total{result="dropped"}[1h] offset 10m))
         labels:
           severity: warning
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Notices, such as digests or reminders, were dropped{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: The log names their receivers, and the reasons.
+          description: The log shows their receivers and the reasons.
       - alert: TocsinInvalidAlerts
         expr: increase(alertmanager_alerts_invalid_total[3m]) > 0 and on (job, instance) tocsin_build_info
         for: 10m
@@ -193,7 +193,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Prometheus cannot send its alerts{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: See Prometheus' log, and its section `alerting`.
+          description: Check Prometheus' log and its `alerting` section.
       - alert: Watchdog
         expr: vector(1)
         labels:

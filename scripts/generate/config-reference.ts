@@ -13,23 +13,23 @@ import { keyTable, linksTo, objectsIn } from './key-tables.ts'
 const introduction = `<!-- Written by \`npm run generate\` from the fields in src/alerting. -->
 # The configuration
 
-All keys of [the main file](#the-main-file), of [an included file](#an-included-file) and of [the overlay](#the-overlay). The keys of each integration,
+All keys in [the main file](#the-main-file), [an included file](#an-included-file) and [the overlay](#the-overlay). The keys for each integration,
 such as \`slack_configs\`, are in [Receivers](receivers.md). \`tocsin check-config FILE\` checks a file.
 
-- **Tocsin only** marks a key that Alertmanager refuses, with all keys below it. If Alertmanager must read the same file, put the key into [the overlay](../guides/overlay.md).
-- **Inherited** means that a route without this key has the value of its parent route.
+- **Tocsin only** marks a key that Alertmanager rejects, including all keys below it. If Alertmanager must read the same file, put the key in [the overlay](../guides/overlay.md).
+- **Inherited** means that a route without this key uses its parent's value.
 
 | Type | How to write it |
 | --- | --- |
-| duration (\`1h30m\`) | whole numbers with the units \`y\`, \`w\`, \`d\`, \`h\`, \`m\`, \`s\` and \`ms\`, the largest unit first |
+| duration (\`1h30m\`) | whole numbers with the units \`y\`, \`w\`, \`d\`, \`h\`, \`m\`, \`s\` and \`ms\`, largest unit first |
 | duration (\`1m30s\`) | the same, but the largest unit is \`h\`, and fractions such as \`1.5s\` are allowed |
 | matchers | a condition on a label, such as \`team="db"\`. \`!=\` means not equal; \`=~\` and \`!~\` take a regexp |
-| regexp | a regular expression in the syntax of RE2. It must match the whole value |
-| range | one value, or the first and the last value with a colon between them, such as \`monday:friday\` |
-| location | the name of a time zone, such as \`Europe/Berlin\` |
-| file | a path. Unless its row says otherwise, the file of a secret is read for each notification. [Prefer absolute paths](configuration-files.md#editors-and-secrets) |
-| secret | a text that Tocsin hides when it shows the configuration |
-| template | a text that can contain [data and functions](templates.gen.md) |
+| regexp | a regular expression in RE2 syntax. It must match the whole value |
+| range | one value, or the first and last values separated by a colon, such as \`monday:friday\` |
+| location | a time zone name, such as \`Europe/Berlin\` |
+| file | a path. Unless its row says otherwise, a secret's file is read for each notification. [Prefer absolute paths](configuration-files.md#editors-and-secrets) |
+| secret | text that Tocsin hides when it shows the configuration |
+| template | text that can contain [data and functions](templates.gen.md) |
 | list, map | a YAML list such as \`[a, b]\`; names with values, such as \`{ team: db }\` |
 `
 

@@ -90,12 +90,12 @@ export function keyTable(members: Members, links: Links = new Map(), printed: Li
 
 /** Joins the rows that say the same about several keys: those of the integrations, and of unsupported keys. */
 function withoutRepeats(rows: readonly string[][]): string[][] {
-  const ofIntegration = ['list: [an integration](receivers.md)', '', 'Sends notifications by that service.']
+  const ofIntegration = ['list: [an integration](receivers.md)', '', 'Sends notifications via that service.']
   const general = withFileVariants(rows).map(([key = '', ...cells]) => [
     key,
-    ...(cells[2]?.startsWith('Sends notifications by ') ? ofIntegration : cells),
+    ...(cells[2]?.startsWith('Sends notifications via ') ? ofIntegration : cells),
   ])
-  const repeated = /^(?:Sends notifications by|Not supported|Accepted for compatibility)/
+  const repeated = /^(?:Sends notifications via|Not supported|Accepted for compatibility)/
   const alike = Map.groupBy(general, (row) => (repeated.test(row[3] ?? '') ? `${row.slice(1)}` : row))
   return Array.from(alike.values(), (same) => [same.map(([key]) => key).join(', '), ...(same[0]?.slice(1) ?? [])])
 }

@@ -45,15 +45,15 @@ export function problemReference(): string {
     ].join('\n')
   return `# When Tocsin is broken
 
-These are [the shipped alerting rules](../../config/monitoring/tocsin-alerts.yml). *After* is how long a problem lasts before its rule fires.
+These are [the shipped alerting rules](../../config/monitoring/tocsin-alerts.yml). *After* is how long a problem must last before its rule fires.
 
 ## What Tocsin knows itself
 
-Each of these problems is also on the Status tab, in the metric \`tocsin_problem\`, and once in the log.
+Each problem also appears on the Status tab, in the \`tocsin_problem\` metric, and once in the log.
 
 ${table(conditions)}
 
-A client's alerts *keep being refused* from its second refusal that comes at least ten seconds after the first. Configurations *differ* once they have done so for a minute.
+A client's alerts *keep being refused* once another refusal comes at least ten seconds after the first. Configurations *differ* once the mismatch has lasted a minute.
 
 ## What only Prometheus sees
 

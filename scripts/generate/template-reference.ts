@@ -9,7 +9,7 @@ import { dataMeanings, functionMeanings } from './template-meanings.ts'
 const introduction = `<!-- Written by \`npm run generate\`. The texts are in scripts/generate/template-meanings.ts. -->
 # Templates
 
-The data and the [functions](#functions) that the texts of a receiver can use. The language is that of [Go templates](https://pkg.go.dev/text/template), as in Alertmanager.
+The data and [functions](#functions) available in a receiver's templates. The syntax is that of [Go templates](https://pkg.go.dev/text/template), as in Alertmanager.
 [Writing messages](../guides/writing-messages.md) has recipes. This command tries a template with sample alerts:
 
 \`\`\`sh

@@ -14,8 +14,8 @@ import { type Decoded, initialValues, object } from '../../platform/schema/field
 import { text } from '../../platform/schema/fields/text-fields.ts'
 
 const members = {
-  name: member(text, 'A name for the rule, which the event recorder writes.'),
-  source_match: member(matchMap, 'Labels and the values that a source alert must have.', {
+  name: member(text, "The rule's name, as written by the event recorder."),
+  source_match: member(matchMap, 'Label values that a source alert must have.', {
     deprecated: 'use source_matchers',
   }),
   source_match_re: member(
@@ -29,7 +29,7 @@ const members = {
     matchers,
     'Matchers for source alerts, all of which must match. Without any, every alert that is not a target is a source.',
   ),
-  target_match: member(matchMap, 'Labels and the values that a target alert must have.', {
+  target_match: member(matchMap, 'Label values that a target alert must have.', {
     deprecated: 'use target_matchers',
   }),
   target_match_re: member(
@@ -42,7 +42,7 @@ const members = {
   target_matchers: member(matchers, 'Matchers for target alerts, all of which must match.'),
   equal: member(
     labelNames,
-    'Labels that must have the same value in source and target. A label that both lack counts as equal.',
+    'Labels that must have the same value in source and target. A label missing from both counts as equal.',
   ),
 } as const
 

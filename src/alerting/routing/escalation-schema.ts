@@ -13,9 +13,9 @@ const maxSteps = 10
 const members = {
   after: member(
     duration,
-    'How long to wait for an acknowledgement or a silence, counted from the first notification of the group. At least 1s.',
+    "How long to wait for an acknowledgement or a silence, counted from the group's first notification. At least 1s.",
   ),
-  receiver: member(text, 'The receiver to notify then. It must have an integration.'),
+  receiver: member(text, 'The receiver to notify at this step. It must have an integration.'),
 }
 
 const step = object<typeof members, EscalationStep>('an escalation step', members, {

@@ -33,9 +33,9 @@ const membersBeforeRoutes = {
   receiver: member(text, 'The receiver to notify. Inherited. The root route must have one.'),
   group_by: member(
     labelNamesExcept(allLabels),
-    `Alerts with equal values in these labels are grouped into one notification; ['${allLabels}'] means all labels. Inherited.`,
+    `Alerts with the same values for these labels are grouped into one notification; ['${allLabels}'] means all labels. Inherited.`,
   ),
-  match: member(matchMap, 'Labels and the values that an alert must have.', { deprecated: deprecatedMatch }),
+  match: member(matchMap, 'Label values that an alert must have.', { deprecated: deprecatedMatch }),
   match_re: member(matchRegexpMap, 'Labels, and regular expressions that must match their whole values.', {
     deprecated: deprecatedMatch,
   }),
@@ -53,7 +53,7 @@ const membersBeforeRoutes = {
   ),
   continue: member(
     boolean,
-    'Whether an alert that matches this route is also tried on the next routes of the same level.',
+    'Whether an alert that matches this route is also checked against later routes at the same level.',
     {
       always: true,
     },
@@ -71,21 +71,21 @@ const membersAfterRoutes = {
   ),
   repeat_interval: member(
     optional(duration),
-    'How long to wait before an unchanged notification is repeated. Must not be 0. Inherited. Defaults to `4h`.',
+    'How long to wait before sending a reminder if nothing has changed. Must not be 0. Inherited. Defaults to `4h`.',
   ),
   notify_resolved_when_muted: member(
     optional(boolean),
-    'Whether to send a resolved notification for an alert that is silenced, inhibited or muted, if the receiver got the alert while it fired. Inherited. Defaults to `false`.',
+    'Whether to send a resolved notification for an alert that is silenced, inhibited or muted, if the receiver was notified while it was firing. Inherited. Defaults to `false`.',
     { isExtension: true },
   ),
   escalate: member(
     escalationSteps,
-    'Further receivers, to which alerts are sent if no one acknowledges them in time. Inherited; `[]` turns it off.',
+    'Additional receivers to notify if no one acknowledges the alerts in time. Inherited; `[]` turns it off.',
     { isExtension: true },
   ),
   labels: member(
     withTemplates(mapOf(text, { key: checkLabelName })),
-    'Labels of the route, for use in notifications. Added to those of the parent route.',
+    "Route labels, for use in notifications. Added to the parent route's labels.",
   ),
 } as const
 
@@ -96,7 +96,7 @@ export const routeMembers = {
   ...membersBeforeRoutes,
   routes: member(
     listOrEmpty(lazy((): Field<RouteConfig> => routeConfig, undefined as unknown as RouteConfig)),
-    'Child routes. An alert goes to the first one that matches, and to this route if none does.',
+    'Child routes. An alert goes to the first one that matches, or to this route if none does.',
   ),
   ...membersAfterRoutes,
 }

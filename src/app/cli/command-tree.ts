@@ -52,6 +52,6 @@ export const commandTree: readonly Command[] = [
     summary: 'Print the configuration and its route tree.',
     commands: [configShow, configRoutes],
   }),
-  defineGroup({ name: 'cluster', summary: 'Print the state of the cluster.', commands: [clusterShow] }),
+  defineGroup({ name: 'cluster', summary: "Print the cluster's state.", commands: [clusterShow] }),
   defineGroup({ name: 'template', summary: 'Render templates.', commands: [templateRender] }),
 ]

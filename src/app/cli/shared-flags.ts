@@ -6,7 +6,7 @@ export const sharedFlags = {
   help: toggle({ short: 'h', help: 'Show this help.' }),
   'alertmanager.url': text({
     default: 'http://localhost:9093',
-    help: 'URL of the server. It may contain a user and a password: `https://user:password@host`.',
+    help: 'Server URL. May include a username and password: `https://user:password@host`.',
   }),
   output: choice({
     short: 'o',
@@ -17,12 +17,12 @@ export const sharedFlags = {
   }),
   'date.format': text({
     default: '2006-01-02 15:04:05 MST',
-    help: 'Format of times, as an example that shows the reference time of Go: 2 January 2006, 15:04:05.',
+    help: "Time format, written as an example using Go's reference time: 2 January 2006, 15:04:05.",
   }),
-  timeout: duration({ default: '30s', positive: true, help: 'Maximum duration of the command.' }),
+  timeout: duration({ default: '30s', positive: true, help: 'Time limit for the command.' }),
   'http.config.file': text({
     placeholder: 'PATH',
-    help: 'File with the credentials, TLS settings and proxy for the connection to the server, in the format of http_config.',
+    help: 'File with the credentials, TLS settings and proxy for connecting to the server, in http_config format.',
   }),
   'enable-feature': text({
     default: '',
@@ -30,7 +30,7 @@ export const sharedFlags = {
   }),
   'version-check': toggle({
     default: 'true',
-    noEffect: 'commands work with all versions that have the API v2',
+    noEffect: 'commands work with any version that supports API v2',
     help: 'Warn if the server has another version.',
   }),
   verbose: toggle({ short: 'v', noEffect: 'there are no debug messages', help: 'Show debug messages.' }),

@@ -44,9 +44,9 @@ export function programUsage(commands: readonly Command[], program: 'tocsin' | '
   return [
     program === 'amtool'
       ? 'usage: amtool <command> [<flags>]'
-      : `${serverOrCommand} \`tocsin --help\` shows the flags of the server.`,
+      : `${serverOrCommand} \`tocsin --help\` lists the server flags.`,
     `Commands:\n${commandRows(commands)}`,
-    `\`${program} help <command>\` shows the flags of a command. The words query and show can be omitted.`,
+    `\`${program} help <command>\` lists a command's flags. The words query and show can be omitted.`,
     ...flagSections({}),
   ].join('\n\n')
 }
@@ -61,8 +61,8 @@ export function overviewUsage(commands: readonly Command[]): string {
   return [
     serverOrCommand,
     `Commands:\n${twoColumns(commands.map(({ name, summary }) => [name, summary]))}`,
-    '`tocsin help <command>` shows the details of a command.',
-    `Flags of the server:\n${describeFlags(serverFlags)}`,
+    '`tocsin help <command>` describes a command in detail.',
+    `Server flags:\n${describeFlags(serverFlags)}`,
   ].join('\n\n')
 }
 
@@ -72,6 +72,6 @@ function commandRows(commands: readonly Command[], parent?: string): string {
 
 function flagSections(flags: FlagTable): readonly string[] {
   const others = Object.entries(sharedFlags).filter(([name]) => !Object.hasOwn(flags, name))
-  const shared = `Flags of all commands:\n${describeFlags(Object.fromEntries(others))}`
+  const shared = `Global flags:\n${describeFlags(Object.fromEntries(others))}`
   return Object.keys(flags).length === 0 ? [shared] : [`Flags:\n${describeFlags(flags)}`, shared]
 }

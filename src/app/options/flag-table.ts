@@ -35,48 +35,48 @@ export const serverFlags = {
   help: toggle({ short: 'h', help: 'Show this help.' }),
   'config.file': lastText({
     default: 'alertmanager.yml',
-    help: 'Path to the configuration file. If it is repeated, the last one counts.',
+    help: 'Path to the configuration file. If given more than once, the last value is used.',
   }),
   'config.overlay': text({
     placeholder: 'PATH',
     help: 'A second configuration file for Tocsin-only keys, such as fallbacks and logins. Under the Prometheus Operator, defaults to `tocsin.yaml` in the configuration Secret, if present. (Tocsin only)',
   }),
   'config.expand-env': toggle({
-    help: 'Replace ${NAME} and ${NAME:-default} in the values of the configuration by environment variables. Write $$ for a dollar sign. Their values are masked in all outputs. (Tocsin only)',
+    help: "Replace ${NAME} and ${NAME:-default} in configuration values with environment variables. Write $$ for a dollar sign. The variables' values are masked in all output. (Tocsin only)",
   }),
   'storage.path': lastText({
     default: 'data/',
-    help: 'Directory for all state. If it is repeated, the last one counts.',
+    help: 'Directory for all state. If given more than once, the last value is used.',
   }),
   'storage.sync': choice({
     default: 'interval',
     choices: ['always', 'interval'] as const,
     noun: 'sync policy',
-    help: 'When alerts, group timers and the notification log are written to the disk (fsync): before requests are answered (always), or once a second (interval), which is faster and may lose the last second in a power loss. Silences are always written before. (Tocsin only)',
+    help: 'When alerts, group timers and the notification log are written to disk (fsync): before responding to requests (always), or once a second (interval), which is faster but may lose the last second in a power failure. Silences are always written before responding. (Tocsin only)',
   }),
   'data.retention': duration({
     default: `${storeDefaults.retention / hour}h`,
     positive: true,
-    help: 'How long to retain expired silences and entries of the notification log.',
+    help: 'How long to retain expired silences and notification log entries.',
   }),
   'data.maintenance-interval': duration({
     default: `${storeDefaults.maintenanceInterval / minute}m`,
     positive: true,
-    help: 'Interval between removals of silences and log entries that are older than the retention. Changes are written to disk at once, whatever the interval.',
+    help: 'How often to remove silences and log entries older than the retention period. Changes are written to disk immediately, regardless of this interval.',
   }),
   'history.retention': duration({
     default: '30d',
-    help: 'How long to keep the history of alerts and notifications. No history if zero. (Tocsin only)',
+    help: 'How long to keep the history of alerts and notifications. Zero disables the history. (Tocsin only)',
   }),
   'history.max-size': bytes({
     default: '1GiB',
-    help: 'Maximum size of all files of the history. The oldest entries are deleted before it is reached, or when the disk is nearly full. No history if zero. (Tocsin only)',
+    help: 'Maximum total size of the history files. The oldest entries are deleted before this limit is reached, or when the disk is nearly full. Zero disables the history. (Tocsin only)',
   }),
   'history.payloads': choice({
     default: 'true',
     choices: ['true', 'false'] as const,
     noun: 'value',
-    help: 'Whether the history has the messages that were sent to receivers, without secrets. (Tocsin only)',
+    help: 'Whether the history stores the messages sent to receivers, without secrets. (Tocsin only)',
   }),
   'silences.max-silences': number({
     default: '0',
@@ -89,11 +89,11 @@ export const serverFlags = {
     aliases: ['silences.max-per-silence-bytes'],
     help: 'Maximum size of a silence in bytes. No limit if zero or negative. Also accepted as --silences.max-per-silence-bytes.',
   }),
-  'log.silences': toggle({ help: 'Log when a silence is created, changed or expires.' }),
+  'log.silences': toggle({ help: 'Log when a silence is created, changes or expires.' }),
   'alerts.gc-interval': duration({
     default: `${storeDefaults.alertGcInterval / minute}m`,
     positive: true,
-    help: 'Interval between removals of resolved alerts from memory.',
+    help: 'How often to remove resolved alerts from memory.',
   }),
   'alerts.per-alertname-limit': number({
     default: '0',
@@ -103,14 +103,14 @@ export const serverFlags = {
   'dispatch.maintenance-interval': duration({
     default: '30s',
     positive: true,
-    help: 'Interval between removals of empty groups.',
+    help: 'How often to remove empty groups.',
   }),
   'dispatch.start-delay': duration({
     default: '0s',
-    help: 'Minimum time between the start and the first notification. No alert times out during it. With 0s, new alerts are notified at once, and stored alerts of Prometheus wait for their resend (see Downtime in docs/reference/operation.md); any other value replaces that wait.',
+    help: 'Minimum delay between startup and the first notification. No alerts time out during this delay. With 0s, new alerts trigger notifications immediately, and stored Prometheus alerts wait to be resent (see Downtime in docs/reference/operation.md); any other value replaces that wait.',
   }),
   'web.systemd-socket': toggle({
-    help: 'Listen on the sockets that systemd passes (socket activation) instead of --web.listen-address.',
+    help: 'Listen on sockets passed by systemd (socket activation) instead of --web.listen-address.',
   }),
   'web.listen-address': texts({
     default: ':9093',
@@ -118,41 +118,41 @@ export const serverFlags = {
   }),
   'web.config.file': text({
     default: '',
-    help: 'Path to a file that enables TLS or authentication, in the format of the Prometheus exporter toolkit.',
+    help: 'Path to a file that enables TLS or authentication, in the Prometheus exporter toolkit format.',
   }),
   'web.external-url': text({
     placeholder: 'URL',
-    help: 'URL under which users reach this server, for links in notifications. Its path is the prefix of all endpoints. By default, it consists of http://, the host name and the port.',
+    help: 'URL at which users reach this server, for links in notifications. Its path is the prefix for all endpoints. By default, built from http://, the host name and the port.',
   }),
   'web.route-prefix': text({
     placeholder: 'PATH',
-    help: 'Prefix of all endpoints. Defaults to the path of --web.external-url.',
+    help: 'Prefix for all endpoints. Defaults to the path of --web.external-url.',
   }),
   'web.get-concurrency': number({
     default: '0',
     whole: true,
-    help: 'Maximum number of concurrent GET requests to the API. If zero or negative: the number of processors or 8, whichever is larger.',
+    help: 'Maximum number of concurrent GET requests to the API. If zero or negative, uses the number of processors or 8, whichever is larger.',
   }),
   'web.timeout': duration({
     default: '0',
     bareSeconds: true,
-    help: 'Timeout of HTTP requests. No timeout if zero or negative. A number without a unit is in seconds.',
+    help: 'Timeout for HTTP requests. No timeout if zero or negative. A number without a unit is in seconds.',
   }),
   'web.cors.origin': text({
     placeholder: 'REGEXP',
-    help: 'Regular expression for other origins whose pages may use the API, matched against the whole origin: `https?://(a|b)\\.example\\.org`. By default there are none. With `.*`, any web page can create silences.',
+    help: 'Regular expression for other origins whose pages may use the API, matched against the whole origin: `https?://(a|b)\\.example\\.org`. None are allowed by default. With `.*`, any web page can create silences.',
   }),
   'web.max-body-size': bytes({
     default: '32MiB',
-    help: 'Maximum size of a request body: `32MiB`, `10MB` or a number of bytes. Larger requests get status 413. (Tocsin only)',
+    help: 'Maximum request body size: `32MiB`, `10MB` or a number of bytes. Larger requests are rejected with status 413. (Tocsin only)',
   }),
   'web.views-file': text({
     default: '',
-    help: 'Path to a file with views of the Alerts page for everyone. It is loaded again when it changes. (Tocsin only)',
+    help: 'Path to a file of Alerts tab views for all users. Reloaded when it changes. (Tocsin only)',
   }),
   'receiver-test.allow': texts({
     placeholder: 'ADDRESS',
-    help: 'Internal IP address, subnet or host name to which tests of receivers may connect. Repeatable. (Tocsin only)',
+    help: 'Internal IP address, subnet or host name that receiver tests may connect to. Repeatable. (Tocsin only)',
   }),
   'web.ui-path': text({
     default: '',
@@ -178,7 +178,7 @@ export const serverFlags = {
   }),
   'cluster.listen-address': text({
     default: '0.0.0.0:9094',
-    help: 'Address to listen on for other replicas of the cluster. Empty: no cluster. With the logins of Tocsin, the port stays closed unless a --cluster.* flag is given.',
+    help: "Address to listen on for other replicas. An empty value disables clustering. If Tocsin's logins are configured, the port stays closed unless a --cluster.* flag is given.",
   }),
   'cluster.advertise-address': text({
     placeholder: 'ADDRESS',
@@ -191,11 +191,11 @@ export const serverFlags = {
   }),
   'cluster.peer-timeout': duration({
     default: '15s',
-    help: 'Time that each replica waits for the previous one to notify.',
+    help: 'How long each replica waits for the previous one to notify.',
   }),
   'cluster.peers-resolve-timeout': duration({
     default: '15s',
-    help: 'Timeout for resolving the addresses of the replicas.',
+    help: 'Timeout for resolving replica addresses.',
   }),
   'cluster.gossip-interval': duration({
     default: '200ms',
@@ -211,7 +211,7 @@ export const serverFlags = {
   }),
   'cluster.probe-timeout': duration({
     default: '500ms',
-    help: 'Timeout for the answer of a probed replica.',
+    help: 'How long to wait for a replica to answer a probe.',
   }),
   'cluster.probe-interval': duration({
     default: '1s',
@@ -219,7 +219,7 @@ export const serverFlags = {
   }),
   'cluster.settle-timeout': duration({
     default: '1m0s',
-    help: 'Maximum time to wait for the cluster to settle at the start.',
+    help: 'Maximum time to wait for the cluster to settle at startup.',
   }),
   'cluster.reconnect-interval': duration({
     default: '10s',
@@ -236,19 +236,19 @@ export const serverFlags = {
   'cluster.engine': text({
     default: '',
     placeholder: 'URL',
-    help: 'Redis or Valkey through which the replicas reach each other: redis://HOST:PORT, rediss:, redis+sentinel: or redis+cluster:. (Tocsin only)',
+    help: 'Redis or Valkey server that replicas use to communicate: redis://HOST:PORT, rediss:, redis+sentinel: or redis+cluster:. (Tocsin only)',
   }),
   'cluster.engine-config': text({
     default: '',
     placeholder: 'FILE',
-    help: 'Path to a file with the URL, the login and the certificates for the engine. (Tocsin only)',
+    help: "Path to a file with the engine's URL, credentials and certificates. (Tocsin only)",
   }),
   'cluster.allow-insecure-public-advertise-address-discovery': toggle({
     help: 'Allow a public IP address to be discovered and advertised.',
   }),
   'cluster.label': text({
     default: '',
-    help: 'Label that separates clusters in the same network.',
+    help: 'Label that separates clusters on the same network.',
   }),
   'enable-feature': text({
     default: '',

@@ -8,29 +8,29 @@ export const kubernetesFlags = {
     help: "Read the Prometheus Operator's AlertmanagerConfig resources from Kubernetes, each as a part of the configuration. (Tocsin only)",
   }),
   'kubernetes.kubeconfig': text({
-    help: 'Path to a kubeconfig file. By default, the service account of the pod is used. (Tocsin only)',
+    help: "Path to a kubeconfig file. By default, the pod's service account is used. (Tocsin only)",
   }),
   'kubernetes.namespace': texts({
-    help: 'Read only the resources in this namespace, instead of all. May be repeated. (Tocsin only)',
+    help: 'Only read resources in this namespace, not all namespaces. May be repeated. (Tocsin only)',
   }),
   'kubernetes.namespace-selector': text({
-    help: 'Read only the resources in namespaces that match this label selector. (Tocsin only)',
+    help: 'Only read resources in namespaces that match this label selector. (Tocsin only)',
   }),
-  'kubernetes.selector': text({ help: 'Read only the resources that match this label selector. (Tocsin only)' }),
+  'kubernetes.selector': text({ help: 'Only read resources that match this label selector. (Tocsin only)' }),
   'kubernetes.matcher-strategy': choice({
     default: 'OnNamespace',
     choices: ['OnNamespace', 'OnNamespaceExceptForAlertmanagerNamespace', 'None'] as const,
     noun: 'matcher strategy',
-    help: 'Which resources apply only to alerts whose label namespace is their own namespace. (Tocsin only)',
+    help: "Which resources apply only to alerts whose namespace label matches the resource's namespace. (Tocsin only)",
   }),
   'kubernetes.name': text({
     default: 'tocsin',
-    help: 'The name of this installation in the status of resources. The same for all replicas. (Tocsin only)',
+    help: "This installation's name in resource statuses. Use the same name on all replicas. (Tocsin only)",
   }),
   'kubernetes.resync-interval': duration({
     default: '1m',
     positive: true,
-    help: 'Interval at which the Secrets and ConfigMaps that resources refer to are read again. (Tocsin only)',
+    help: 'How often to reread the Secrets and ConfigMaps that resources refer to. (Tocsin only)',
   }),
 } as const
 

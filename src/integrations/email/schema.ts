@@ -61,7 +61,7 @@ const members = {
   auth_identity: member(text, 'The authorization identity, for PLAIN. Defaults to `global.smtp_auth_identity`.'),
   auth_xoauth2: member(
     optional(xoauth2),
-    'How to obtain the access token with which `auth_username` logs in by XOAUTH2. Defaults to `global.smtp_auth_xoauth2`, unless the email has a password or a secret of its own.',
+    'How to obtain the XOAUTH2 access token for `auth_username`. Defaults to `global.smtp_auth_xoauth2`, unless the email has its own password or secret.',
     { isExtension: true },
   ),
   headers: member(
@@ -72,7 +72,7 @@ const members = {
     initial: defaultHtml,
   }),
   text: member(templateText, 'The plain text body. By default, only a readable mail has one.'),
-  require_tls: member(optional(boolean), 'Whether to require TLS by STARTTLS. Defaults to `global.smtp_require_tls`.'),
+  require_tls: member(optional(boolean), 'Whether to require TLS via STARTTLS. Defaults to `global.smtp_require_tls`.'),
   tls_config: member(
     optional(workingDirectoryTlsConfig),
     'TLS options for the mail server. Defaults to `global.smtp_tls_config`.',

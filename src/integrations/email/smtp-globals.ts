@@ -27,7 +27,7 @@ export const smtpGlobals = {
   smtp_auth_secret_file: member(workingDirectoryPath, 'A file that contains the secret, read for each notification.'),
   smtp_auth_identity: member(text, 'The authorization identity, for PLAIN.'),
   smtp_auth_xoauth2: member(optional(xoauth2), 'How to obtain the access token for XOAUTH2.', { isExtension: true }),
-  smtp_require_tls: member(boolean, 'Whether to require TLS by STARTTLS.', {
+  smtp_require_tls: member(boolean, 'Whether to require TLS via STARTTLS.', {
     initial: true,
     always: true,
   }),

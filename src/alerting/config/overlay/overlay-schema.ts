@@ -46,20 +46,20 @@ const receiverEntry = object(
 )
 
 const routeEntry = object('a route of the overlay', {
-  receiver: member(text, 'Selects the routes of the main file in which this receiver is written.'),
-  matchers: member(matchers, 'Selects the routes of the main file that have all of these matchers.'),
+  receiver: member(text, 'Selects routes in the main file that name this receiver explicitly.'),
+  matchers: member(matchers, 'Selects routes in the main file that have all of these matchers.'),
   ...extensions.route,
 })
 
 export const overlayFile = object('the overlay', {
-  receivers: member(listOfEntries(receiverEntry), 'Keys to add to receivers of the main file.'),
+  receivers: member(listOfEntries(receiverEntry), 'Keys to add to receivers in the main file.'),
   routes: member(
     listOfEntries(routeEntry),
-    'Keys to add to routes of the main file. An entry without `receiver` and `matchers` selects the root route.',
+    'Keys to add to routes in the main file. An entry with neither `receiver` nor `matchers` selects the root route.',
   ),
   web: member(
     opaque,
-    'Who may use the server: `tocsin`, `basic_auth_users` and `basic_auth_excluded_paths`, as in the file of --web.config.file.',
+    'Who may use the server: `tocsin`, `basic_auth_users` and `basic_auth_excluded_paths`, as in the --web.config.file file.',
   ),
   ...extensions.file,
 })
@@ -71,9 +71,8 @@ function extensionsAmong(members: Members): Members {
     if (each.isExtension || intervalKeys.includes(key)) return [[key, { ...each, isExtension: true }]]
     const field = extensionsIn(each.field)
     if (field === undefined) return []
-    const order =
-      field.shape.type === 'list' ? ' The first entry is for the first one there, and so on; `{}` skips one.' : ''
-    return [[key, member(field, `Keys to add to \`${key}\` of the main file.${order}`)]]
+    const order = field.shape.type === 'list' ? ' Entries are matched by position; `{}` skips one.' : ''
+    return [[key, member(field, `Keys to add to \`${key}\` in the main file.${order}`)]]
   })
   return Object.fromEntries(found)
 }

@@ -7,7 +7,7 @@ import { routeConfig } from '../../routing/route-schema.ts'
 import { configFile } from '../schema/config-schema.ts'
 
 export const partFile = object('a part', {
-  routes: member(listOfEntries(routeConfig), 'Child routes of the root route, after those of the main file.'),
+  routes: member(listOfEntries(routeConfig), 'Child routes of the root route, added after those in the main file.'),
   inhibit_rules: configFile.members.inhibit_rules,
   receivers: configFile.members.receivers,
   templates: configFile.members.templates,

@@ -7,6 +7,6 @@ import { duration } from '../../../platform/schema/fields/text-fields.ts'
 export const acknowledgementDefaults = object('acknowledgement_defaults', {
   duration: member(
     duration,
-    'How long an acknowledgement lasts if its author chooses no end. By default, it lasts until the alert resolves.',
+    'How long an acknowledgement lasts if its author sets no end time. By default, it lasts until the alert resolves.',
   ),
 })

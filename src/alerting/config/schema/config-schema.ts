@@ -20,20 +20,20 @@ import { silenceDefaults, silenceSubscription } from './upkeep-schema.ts'
 export const configFile = object('the configuration', {
   include: member(
     includes,
-    'Files with further routes, receivers, inhibition rules, time intervals and templates. If one of these files is invalid, the others still load. Only in Tocsin.',
+    'Files with additional routes, receivers, inhibition rules, time intervals and templates. If one of these files is invalid, the others still load. Only in Tocsin.',
   ),
   global: member(optional(globalConfig), 'Defaults for all receivers.'),
   route: member(
     optional(routeConfig),
-    'The root route, where each alert starts. Routes decide which receiver gets an alert, and when. Required.',
+    'The root route, where each alert starts. Routes decide which receiver is notified of an alert, and when. Required.',
   ),
   inhibit_rules: member(
     listOrEmpty(inhibitRuleConfig),
-    'Rules that stop the notifications of some alerts (the targets) while other alerts (the sources) are firing.',
+    'Rules that suppress notifications for some alerts (the targets) while other alerts (the sources) are firing.',
   ),
   receivers: member(
     listOrEmpty(receiverField),
-    'Where notifications go. A receiver has a name, and integrations such as mail or Slack.',
+    'Where notifications go. Each receiver has a name and integrations such as email or Slack.',
   ),
   templates: member(listOrEmpty(relativePath), 'Template files. Patterns such as `*.tmpl` are expanded.', {
     always: true,
@@ -43,11 +43,11 @@ export const configFile = object('the configuration', {
   }),
   time_intervals: member(
     listOrEmpty(namedTimeIntervals),
-    'Named times, such as weekends. Routes use the names in `mute_time_intervals` and `active_time_intervals`.',
+    'Named periods, such as weekends. Routes refer to them in `mute_time_intervals` and `active_time_intervals`.',
   ),
   heartbeats: member(
     listOfEntries(heartbeatConfig),
-    'Alerts that must arrive regularly. If such an alert stops arriving, Tocsin fires the alert TocsinHeartbeatMissing.',
+    'Alerts that must arrive regularly. If one stops arriving, Tocsin fires the TocsinHeartbeatMissing alert.',
     { isExtension: true },
   ),
   outbound_heartbeat: member(
@@ -57,21 +57,19 @@ export const configFile = object('the configuration', {
   ),
   silence_defaults: member(
     optional(silenceDefaults),
-    'Default options of silences. The annotations of a silence override them.',
+    "Default options for silences. A silence's annotations override them.",
     { isExtension: true },
   ),
-  silence_events: member(
-    listOfEntries(silenceSubscription),
-    'Receivers that are notified of what happens to silences.',
-    { isExtension: true },
-  ),
-  acknowledgement_defaults: member(optional(acknowledgementDefaults), 'Default options of acknowledgements.', {
+  silence_events: member(listOfEntries(silenceSubscription), 'Receivers to notify of silence events.', {
+    isExtension: true,
+  }),
+  acknowledgement_defaults: member(optional(acknowledgementDefaults), 'Default options for acknowledgements.', {
     isExtension: true,
   }),
   tracing: member(tracingConfig, 'Sends traces to an OpenTelemetry collector.'),
   event_recorder: member(
     eventRecorderConfig,
-    'Writes events, such as a new alert or a notification, to files or services. Needs `--enable-feature=event-recorder`.',
+    'Writes events, such as a new alert or a notification, to files or services. Requires `--enable-feature=event-recorder`.',
   ),
 })
 

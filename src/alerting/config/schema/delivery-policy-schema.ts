@@ -12,7 +12,7 @@ const defaultFallbackAfter: Duration = 2 * minute
 const rateLimitMembers = {
   notifications: member(
     integer(),
-    'How many notifications each integration may send within the time `per`. At least 1.',
+    'How many notifications each integration may send in each `per` period. At least 1.',
   ),
   per: member(
     duration,
@@ -31,7 +31,7 @@ const rateLimit = object<typeof rateLimitMembers, Decoded<typeof rateLimitMember
 })
 
 export const deliveryPolicyMembers = {
-  fallback: member(text, 'The receiver that is notified while an integration of this receiver fails.', {
+  fallback: member(text, "The receiver to notify while one of this receiver's integrations is failing.", {
     isExtension: true,
   }),
   fallback_after: member(
@@ -41,7 +41,7 @@ export const deliveryPolicyMembers = {
   ),
   rate_limit: member(
     optional(rateLimit),
-    'Limits the number of notifications. Above the limit, alerts are collected and sent later in one message, the digest.',
+    'Limits the number of notifications. Above the limit, alerts are collected and sent later in a single digest.',
     { isExtension: true },
   ),
 }

@@ -17,7 +17,7 @@ const name = member(
       ? undefined
       : ['this is not a valid name of an output', 'Use up to 128 letters, digits, hyphens, underscores and periods.'],
   ),
-  'Identifies the output in metrics and logs. An output with a name gets events in the schema `events/v2`, and one without a name in the first schema.',
+  'Identifies the output in metrics and logs. Named outputs receive events in the `events/v2` schema; unnamed outputs use the original schema.',
 )
 
 const fileOutput = object(
@@ -37,14 +37,14 @@ const webhookOutput = object(
     name,
     url: member(secretHttpUrl, 'URL to post events to.', { always: true }),
     http_config: member(optional(httpClient), 'HTTP client settings.'),
-    timeout: member(duration, 'Timeout of a request. Defaults to 10s.'),
+    timeout: member(duration, 'Request timeout. Defaults to 10s.'),
     workers: member(integer(), 'Number of concurrent requests. Defaults to 4.'),
     max_retries: member(integer(), 'Number of attempts for each event. Defaults to 3.'),
     retry_backoff: member(duration, 'Delay before the first retry. Defaults to 500ms.'),
     batch: member(boolean, 'Send several events in one request, as a JSON array.'),
     batch_max_events: member(integer(), 'Maximum number of events in a batch. Defaults to 100.'),
     batch_max_bytes: member(integer(), 'Approximate maximum size of a batch in bytes. Defaults to 1 MiB.'),
-    batch_flush_interval: member(duration, 'Maximum delay until an incomplete batch is sent. Defaults to 100ms.'),
+    batch_flush_interval: member(duration, 'Maximum delay before an incomplete batch is sent. Defaults to 100ms.'),
   },
   {
     finish(value, report) {
@@ -70,13 +70,13 @@ const kafkaOutput = object(
   {
     name,
     brokers: member(listOrEmpty(text), 'Initial brokers, as `host:port`.', { always: true }),
-    topic: member(text, 'The topic that the events are sent to.', { always: true }),
-    client_id: member(text, 'The name of this client at the brokers. Defaults to `alertmanager`.'),
+    topic: member(text, 'The topic to send events to.', { always: true }),
+    client_id: member(text, 'The client name sent to the brokers. Defaults to `alertmanager`.'),
     format: member(text, 'Format of the events: `json` or `protobuf`. Defaults to `json`.'),
     acks: member(text, 'Required acknowledgements: `none`, `leader` or `all`. Defaults to `leader`.'),
     compression: member(text, 'Compression: `none`, `gzip`, `snappy`, `lz4` or `zstd`.'),
-    buffer_size: member(integer(), 'Maximum number of waiting events. Defaults to 1024.'),
-    tls_config: member(optional(tlsConfig), 'TLS settings of the connections to the brokers.'),
+    buffer_size: member(integer(), 'Maximum number of queued events. Defaults to 1024.'),
+    tls_config: member(optional(tlsConfig), 'TLS settings for broker connections.'),
   },
   {
     finish(value, report) {
@@ -114,7 +114,7 @@ export const eventRecorderConfig = object('event_recorder', {
   file_outputs: member(outputs(fileOutput), 'Outputs to files.'),
   webhook_outputs: member(outputs(webhookOutput), 'Outputs to webhooks.'),
   kafka_outputs: member(outputs(kafkaOutput), 'Outputs to Kafka topics.'),
-  stdout_outputs: member(outputs(stdoutOutput), 'Outputs to the standard output.'),
+  stdout_outputs: member(outputs(stdoutOutput), 'Outputs to standard output.'),
 })
 
 export type EventRecorderConfig = Infer<typeof eventRecorderConfig>

@@ -18,13 +18,13 @@ import { messageStyleMembers } from './message-style-schema.ts'
 const ownMembers = {
   resolve_timeout: member(
     duration,
-    'Time after which an alert without an end time resolves, unless it is received again.',
+    'How long until an alert without an end time resolves, unless it is received again.',
     {
       initial: 5 * minute,
       always: true,
     },
   ),
-  http_config: member(optional(httpClient), 'HTTP client settings of integrations without an `http_config`.', {
+  http_config: member(optional(httpClient), 'HTTP client settings for integrations without an `http_config`.', {
     initial: initialValues(httpClient.members),
   }),
   ...messageStyleMembers,

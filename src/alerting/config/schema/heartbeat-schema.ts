@@ -11,22 +11,19 @@ import { secretHttpUrl } from '../../../platform/schema/fields/url-fields.ts'
 import { checkOnlyOne } from '../../../platform/schema/only-one.ts'
 
 const expected = {
-  name: member(text, 'A unique name, which becomes the label `heartbeat` of the alert TocsinHeartbeatMissing.'),
-  matchers: member(
-    matchers,
-    'Selects the expected alert. It counts as a heartbeat each time that it arrives as firing.',
-  ),
+  name: member(text, 'A unique name, which becomes the `heartbeat` label on the TocsinHeartbeatMissing alert.'),
+  matchers: member(matchers, 'Selects the expected alert. It counts as a heartbeat each time it arrives as firing.'),
   expect_every: member(
     duration,
     'TocsinHeartbeatMissing fires when no heartbeat has arrived for this long. At least 1s.',
   ),
   labels: member(
     mapOf(text, { key: checkLabelName }),
-    'Further labels of TocsinHeartbeatMissing, by which it is routed.',
+    'Additional labels for TocsinHeartbeatMissing, used to route it.',
   ),
   annotations: member(
     mapOf(text, { key: checkLabelName }),
-    'Annotations of TocsinHeartbeatMissing. `summary` and `description` have defaults.',
+    'Annotations for TocsinHeartbeatMissing. `summary` and `description` have defaults.',
   ),
 }
 
@@ -52,7 +49,7 @@ const outbound = {
     workingDirectoryPath,
     'A file that contains the URL, read for each request. Relative paths start at the working directory.',
   ),
-  interval: member(duration, 'The time between two requests. At least 1s.', { initial: minute }),
+  interval: member(duration, 'The time between requests. At least 1s.', { initial: minute }),
   http_config: httpConfigMember,
 }
 

@@ -11,14 +11,11 @@ const members = {
     relativePath,
     'The files to include. Each file is called a part. Patterns such as `conf.d/*.yml` are expanded.',
   ),
-  matchers: member(matchers, 'The routes and inhibition rules in these files apply only to alerts that match.'),
-  name_prefix: member(
-    text,
-    'The names of the receivers, time intervals and templates in these files must begin with this text.',
-  ),
+  matchers: member(matchers, 'The routes and inhibition rules in these files apply only to matching alerts.'),
+  name_prefix: member(text, 'Receiver, time interval and template names in these files must begin with this prefix.'),
   secrets_directory: member(
     relativePath,
-    'In these files, keys such as `password_file` may name only files in this folder. If `matchers` or `name_prefix` is set and this key is not, they may name no file.',
+    'In these files, keys such as `password_file` may only refer to files in this folder. If `matchers` or `name_prefix` is set without this key, they cannot refer to any file.',
   ),
 } as const
 

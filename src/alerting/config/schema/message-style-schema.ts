@@ -9,12 +9,12 @@ import { location } from './time-interval-schema.ts'
 export const messageStyleMembers = {
   message_style: member(
     choice(['alertmanager', 'readable'] as const, { what: 'style of messages' }),
-    'The default texts of messages: `alertmanager` has the texts of Alertmanager, and `readable` says what has changed. The value of a receiver overrides that of `global`. Defaults to `alertmanager`.',
+    "The default message wording: `alertmanager` uses Alertmanager's, and `readable` describes what has changed. A receiver's setting overrides the `global` one. Defaults to `alertmanager`.",
     { isExtension: true },
   ),
   time_zone: member(
     location,
-    'The time zone of the times in readable messages, such as `Europe/Berlin`. The value of a receiver overrides that of `global`. Defaults to UTC.',
+    "The time zone used in readable messages, such as `Europe/Berlin`. A receiver's setting overrides the `global` one. Defaults to UTC.",
     { isExtension: true },
   ),
 } as const

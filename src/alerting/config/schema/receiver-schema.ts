@@ -56,7 +56,7 @@ function sectionMembers(): Record<string, Member<readonly unknown[]>> {
   const members: Record<string, Member<readonly unknown[]>> = {}
   for (const [key, definition] of definitions) {
     const field = listOrEmpty(optional(definition.config))
-    members[key] = member(field, `Sends notifications by ${definition.name}.`)
+    members[key] = member(field, `Sends notifications via ${definition.name}.`)
   }
   return members
 }
@@ -64,21 +64,19 @@ function sectionMembers(): Record<string, Member<readonly unknown[]>> {
 /** The keys of a receiver, apart from its lists of integrations. */
 export const receiverMembers = {
   name: member(text, 'The name that routes use. Required.', { always: true }),
-  labels: member(mapOf(text), 'Labels, by which API clients can select receivers. `name` is always added.'),
+  labels: member(mapOf(text), 'Labels that API clients can use to select receivers. `name` is always added.'),
   rota: member(
     optional(rotaField),
-    'Makes this receiver stand for whichever of its members is on call. It then has no integrations and no options of its own.',
+    "Sends this receiver's notifications to whichever member is on call. The receiver then has no integrations or options of its own.",
     { isExtension: true },
   ),
   ...deliveryPolicyMembers,
-  send_acknowledged: member(boolean, 'Whether to notify when someone acknowledges alerts of this receiver.', {
+  send_acknowledged: member(boolean, "Whether to notify when someone acknowledges this receiver's alerts.", {
     isExtension: true,
   }),
-  acknowledge_links: member(
-    boolean,
-    'Whether messages have a link to a web page on which their alerts can be acknowledged.',
-    { isExtension: true },
-  ),
+  acknowledge_links: member(boolean, 'Whether messages include a link to a page for acknowledging their alerts.', {
+    isExtension: true,
+  }),
   ...messageStyleMembers,
 }
 

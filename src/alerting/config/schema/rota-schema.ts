@@ -17,8 +17,8 @@ const maxNotices = 10
 
 const rotationMembers = {
   from: member(text, "When the first member's turn begins, in the rota's `location`, such as `2027-01-04 09:00`."),
-  every: member(duration, 'How long each shift lasts by the local clock, such as `7d` or `12h`.'),
-  receivers: member(listOrEmpty(text), 'The members, in the order of their turns. A name may be repeated.', {
+  every: member(duration, 'How long each shift lasts in local clock time, such as `7d` or `12h`.'),
+  receivers: member(listOrEmpty(text), 'The members, in turn order. A name may appear more than once.', {
     flow: true,
   }),
 }
@@ -62,16 +62,16 @@ const notice = object('a notice of a rota', noticeMembers, {
 })
 
 const rotaMembers = {
-  location: member(location, 'Time zone of the rotations, such as `Europe/Berlin`. Defaults to UTC.'),
+  location: member(location, 'Time zone for the rotations, such as `Europe/Berlin`. Defaults to UTC.'),
   rotations: member(
     listOfEntries(rotation),
     'Who takes turns. The latest rotation that has begun applies, so add one when someone joins or leaves.',
   ),
   next_in: member(
     text,
-    'Instead of `rotations`: another rota. This one pages its next member who is not on call there.',
+    'Another rota, used instead of `rotations`. Pages the next member of that rota who is not on call there.',
   ),
-  notices: member(listOfEntries(notice), 'Who is notified that a shift begins, also because of an override.'),
+  notices: member(listOfEntries(notice), 'Who is notified when a shift begins, including through an override.'),
 }
 
 export type DecodedRota = Decoded<typeof rotaMembers>

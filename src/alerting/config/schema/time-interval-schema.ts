@@ -78,13 +78,13 @@ export const location: Field<Location | undefined> = parsedText<Location | undef
 })
 
 const recurrence = object('a recurrence', {
-  rrule: member(text, 'When shifts begin, as a rule of RFC 5545 such as `FREQ=WEEKLY;INTERVAL=3`.'),
-  start: member(text, 'When the first shift begins, such as `2026-12-07T09:00`. The rule counts from it.'),
-  duration: member(duration, 'How long each shift lasts by the local clock, such as `7d` or `12h`.'),
+  rrule: member(text, 'When shifts begin, as an RFC 5545 rule such as `FREQ=WEEKLY;INTERVAL=3`.'),
+  start: member(text, 'When the first shift begins, such as `2026-12-07T09:00`. The rule counts from this time.'),
+  duration: member(duration, 'How long each shift lasts in local clock time, such as `7d` or `12h`.'),
 })
 
 const intervalMembers = {
-  times: member(list(timeRange), 'Times of the day. Defaults to the whole day.'),
+  times: member(list(timeRange), 'Times of day. Defaults to the whole day.'),
   weekdays: member(
     list(
       range({
@@ -125,7 +125,7 @@ const intervalMembers = {
     'Years, such as `2030:2032`. Defaults to all years.',
     { flow: true },
   ),
-  location: member(location, 'Time zone of the other fields, such as `Europe/Berlin`. Defaults to UTC.', {
+  location: member(location, 'Time zone for the other fields, such as `Europe/Berlin`. Defaults to UTC.', {
     flow: true,
   }),
   recurrence: member(optional(recurrence), 'Shifts that repeat, such as every third week.', {
@@ -148,7 +148,7 @@ const namedMembers = {
   name: member(text, 'The name that routes use. Required.', { always: true }),
   time_intervals: member(
     list(interval),
-    'The times that belong to this name. A time must match at least one entry, and all keys of that entry.',
+    'The times this name covers. A time must match all keys of at least one entry.',
     { always: true },
   ),
 }

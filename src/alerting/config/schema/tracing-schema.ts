@@ -15,12 +15,12 @@ export const tracingConfig = object(
       initial: 'grpc',
     }),
     endpoint: member(text, 'Collector, as `host:port`.'),
-    sampling_fraction: member(number, 'Fraction of the traces to send, from 0 to 1. Defaults to `0`.'),
+    sampling_fraction: member(number, 'Fraction of traces to send, from 0 to 1. Defaults to `0`.'),
     insecure: member(boolean, 'Connect without TLS.'),
-    tls_config: member(optional(workingDirectoryTlsConfig), 'TLS settings of the connection.'),
+    tls_config: member(optional(workingDirectoryTlsConfig), 'TLS settings for the connection.'),
     headers: member(optional(uncheckedHeaders), 'Headers to add to each request.'),
     compression: member(text, 'Compression: `gzip`, or none by default.'),
-    timeout: member(duration, 'Timeout of a request. Defaults to 10s.'),
+    timeout: member(duration, 'Request timeout. Defaults to 10s.'),
   },
   {
     finish(value, report) {

@@ -16,21 +16,21 @@ export type SilenceEvent = (typeof events)[number]
 export const silenceDefaults = object('silence_defaults', {
   expire_when_idle: member(
     duration,
-    'Expires a silence when no alert has matched it for this long. Does not apply to the silences of schedules.',
+    'Expires a silence when no alert has matched it for this long. Does not apply to scheduled silences.',
   ),
-  renotify: member(boolean, 'Whether alerts that still fire are sent again when their silence ends.'),
+  renotify: member(boolean, 'Whether to notify again about alerts still firing when their silence ends.'),
 })
 
 export const silenceSubscription = object(
   'an entry of silence_events',
   {
-    receiver: member(text, 'The receiver that is notified.'),
+    receiver: member(text, 'The receiver to notify.'),
     events: member(
       listOrEmpty(choice(events, { what: 'silence event' })),
-      'The events that the receiver is notified of. Defaults to all events.',
+      'The events to notify the receiver of. Defaults to all events.',
     ),
-    matchers: member(matchers, 'Selects silences by the labels of the message about them, such as `created_by`.'),
-    remind_before: member(duration, 'The event `expiring` is sent this long before a silence ends.', {
+    matchers: member(matchers, 'Selects silences by the labels on their notices, such as `created_by`.'),
+    remind_before: member(duration, 'The `expiring` event is sent this long before a silence ends.', {
       initial: 15 * minute,
     }),
   },

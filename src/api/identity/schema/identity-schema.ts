@@ -16,14 +16,14 @@ import { clientCertificate, kubernetes, token, trustedProxy } from './source-sch
 const roleBinding = object(
   'a role binding',
   {
-    role: member(choice(roles, { what: 'role' }), 'The role to give.'),
+    role: member(choice(roles, { what: 'role' }), 'The role to grant.'),
     source: member(choice(userSources, { what: 'source of users' }), 'Where the users and groups come from.'),
     users: member(listOfEntries(text), 'The users who get the role.'),
     groups: member(listOfEntries(text), 'The groups whose members get the role.'),
-    all_users: member(boolean, 'Whether every user of the source gets the role.'),
+    all_users: member(boolean, 'Whether every user from the source gets the role.'),
     tokens: member(listOfEntries(text), 'The names of the tokens that get the role.'),
-    matchers: member(matchers, 'The bounds of a silencer: silences must imply them.'),
-    post_alerts: member(boolean, 'Also allows posting alerts, which otherwise only admins may.'),
+    matchers: member(matchers, "A silencer's bounds: silences must stay within these matchers."),
+    post_alerts: member(boolean, 'Also allows posting alerts, which otherwise only admins can do.'),
   },
   {
     finish(value, report, context) {
@@ -46,8 +46,8 @@ export type RoleBinding = Infer<typeof roleBinding>
 const rateLimit = object(
   'rate_limit',
   {
-    requests_per_second: member(number, 'How many requests each identity, or else each address, may send.'),
-    burst: member(integer({ minimum: 1 }), 'How many requests it may send at once.', { initial: 100 }),
+    requests_per_second: member(number, 'How many requests each identity (or, without one, each address) may send.'),
+    burst: member(integer({ minimum: 1 }), 'How many requests each client may send at once.', { initial: 100 }),
     include_alerts: member(boolean, 'Whether the limit also applies to POST /api/v2/alerts.'),
   },
   {
@@ -61,14 +61,14 @@ const rateLimit = object(
 
 export const identityConfig = object('tocsin', {
   tokens: member(listOfEntries(token), 'Bearer tokens.'),
-  oidc: member(optional(oidc), 'Login to the web page with OpenID Connect.'),
-  kubernetes: member(optional(kubernetes), 'Tokens of Kubernetes service accounts.'),
-  trusted_proxy: member(optional(trustedProxy), 'A reverse proxy whose headers say who the client is.'),
+  oidc: member(optional(oidc), 'Web UI login with OpenID Connect.'),
+  kubernetes: member(optional(kubernetes), 'Kubernetes service account tokens.'),
+  trusted_proxy: member(optional(trustedProxy), 'A reverse proxy whose headers identify the client.'),
   client_certificates: member(listOfEntries(clientCertificate), 'Users who have a TLS client certificate.'),
   role_bindings: member(listOfEntries(roleBinding), 'Who has which role.'),
   local_reload: member(
     boolean,
-    'Whether POST /-/reload needs no credentials if it comes from loopback, as from the sidecar of the Prometheus Operator.',
+    "Whether to allow POST /-/reload without credentials from loopback, for example from the Prometheus Operator's sidecar.",
   ),
   silence_policy: member(listOfEntries(silenceRule), 'Rules for new and changed silences.'),
   rate_limit: member(optional(rateLimit), 'How many requests each client may send.'),

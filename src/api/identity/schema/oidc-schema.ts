@@ -20,25 +20,25 @@ const minSecretLength = 32
 export const oidc = object(
   'oidc',
   {
-    issuer: member(providerUrl, 'The URL of the identity provider, without /.well-known/openid-configuration.'),
-    client_id: member(text, 'The ID under which Tocsin is registered at the provider.'),
-    client_secret: member(secret, 'The secret of that client. A public client has none.'),
-    client_secret_file: member(secretFile, 'A file with the secret of the client.'),
+    issuer: member(providerUrl, "The identity provider's URL, without /.well-known/openid-configuration."),
+    client_id: member(text, "Tocsin's client ID, as registered with the provider."),
+    client_secret: member(secret, 'The client secret. Public clients have none.'),
+    client_secret_file: member(secretFile, 'A file containing the client secret.'),
     client_auth_method: member(
       choice(['client_secret_post', 'client_secret_basic'], { what: 'way to send the client secret' }),
       'How the secret is sent. By default `client_secret_post`, if the provider supports it.',
     ),
     scopes: member(listOrEmpty(text), 'The scopes to request besides `openid`.', { initial: ['email', 'profile'] }),
-    username_claim: member(text, 'The claim with the name of the user.', { initial: 'email' }),
-    groups_claim: member(text, 'The claim with the groups of the user. A dot leads into a nested claim.', {
+    username_claim: member(text, 'The claim containing the username.', { initial: 'email' }),
+    groups_claim: member(text, "The claim containing the user's groups. Use dots for nested claims.", {
       initial: 'groups',
     }),
-    provider_logout: member(boolean, 'Whether a logout also leads to that of the provider.', { initial: true }),
-    http_config: member(optional(httpClient), 'TLS and proxy for requests to the provider.'),
-    session_secret: member(secret, 'Secrets for cookies, one in each line. The first signs, and all are accepted.'),
-    session_secret_file: member(secretFile, 'A file with these secrets.'),
-    session_max_age: member(duration, 'How long after the login a session ends.', { initial: day }),
-    session_idle_timeout: member(duration, 'How long after its last request a session ends.', { initial: 8 * hour }),
+    provider_logout: member(boolean, "Whether logging out also redirects to the provider's logout.", { initial: true }),
+    http_config: member(optional(httpClient), 'TLS and proxy settings for requests to the provider.'),
+    session_secret: member(secret, 'Cookie secrets, one per line. The first is used for signing; all are accepted.'),
+    session_secret_file: member(secretFile, 'A file containing these secrets.'),
+    session_max_age: member(duration, 'How long a session lasts after login.', { initial: day }),
+    session_idle_timeout: member(duration, 'How long a session lasts after its last request.', { initial: 8 * hour }),
   },
   {
     finish(value, report) {

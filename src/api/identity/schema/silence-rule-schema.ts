@@ -20,14 +20,18 @@ const searchPattern = parsedText<{ readonly source: string; occursIn(text: strin
 export const silenceRule = object(
   'a rule of silence_policy',
   {
-    message: member(text, 'What someone reads whose silence breaks this rule.'),
-    max_duration: member(optional(duration), 'The longest time that a silence may still be active when it is saved.'),
-    required_matchers: member(labelNames, 'Labels whose values a silence must name.'),
-    comment_pattern: member(searchPattern, 'A regular expression that must occur in the comment.'),
-    max_alert_share: member(optional(number), 'The share of the firing alerts that a silence may match, from 0 to 1.'),
-    min_alerts: member(integer({ minimum: 1 }), '`max_alert_share` applies if a silence matches this many alerts.', {
-      initial: 2,
-    }),
+    message: member(text, 'The message shown when a silence breaks this rule.'),
+    max_duration: member(optional(duration), 'The maximum time a silence may have left when it is saved.'),
+    required_matchers: member(labelNames, 'Labels whose values a silence must specify.'),
+    comment_pattern: member(searchPattern, 'A regular expression that must match somewhere in the comment.'),
+    max_alert_share: member(optional(number), 'The fraction of firing alerts that a silence may match, from 0 to 1.'),
+    min_alerts: member(
+      integer({ minimum: 1 }),
+      '`max_alert_share` applies if a silence matches at least this many alerts.',
+      {
+        initial: 2,
+      },
+    ),
   },
   {
     finish(value, report) {

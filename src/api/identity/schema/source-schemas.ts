@@ -13,8 +13,11 @@ import { providerUrl } from './credential-fields.ts'
 export const token = object(
   'a token',
   {
-    name: member(text, 'The name in role bindings, silences and the log. A new token may share it with the old one.'),
-    sha256: member(secret, 'The SHA-256 hash of the token, in hexadecimal digits.'),
+    name: member(
+      text,
+      "The name used in role bindings, silences and the log. A new token may share the old one's name.",
+    ),
+    sha256: member(secret, "The token's SHA-256 hash, in hexadecimal."),
   },
   {
     finish(value, report) {
@@ -30,9 +33,9 @@ export const kubernetes = object(
   'kubernetes',
   {
     audiences: member(listOfEntries(text), 'A token must have been issued for one of these audiences.'),
-    api_server: member(providerUrl, 'The API server, which verifies tokens by TokenReview.'),
-    issuer: member(providerUrl, 'The issuer of the tokens. Tocsin verifies them itself, with the keys of the issuer.'),
-    jwks_url: member(providerUrl, 'Where these keys are. By default, the discovery document of the issuer says so.'),
+    api_server: member(providerUrl, 'The API server, which verifies tokens using TokenReview.'),
+    issuer: member(providerUrl, "The token issuer. Tocsin verifies tokens itself, using the issuer's keys."),
+    jwks_url: member(providerUrl, "The URL of these keys. By default, taken from the issuer's discovery document."),
     http_config: member(optional(httpClient), 'TLS and credentials for these requests.'),
   },
   {
@@ -70,11 +73,8 @@ export const trustedProxy = object(
       listOfEntries(subnet),
       'The addresses or subnets that may set X-Forwarded-For and these headers.',
     ),
-    user_header: member(
-      headerName,
-      'The header with the name of the user. Without it, the proxy authenticates no one.',
-    ),
-    groups_header: member(headerName, 'The header with the groups of the user, separated by commas.'),
+    user_header: member(headerName, 'The header containing the username. Without it, the proxy authenticates no one.'),
+    groups_header: member(headerName, "The header containing the user's groups, separated by commas."),
   },
   {
     finish(value, report) {
@@ -92,8 +92,8 @@ export type TrustedProxyConfig = Infer<typeof trustedProxy>
 export const clientCertificate = object(
   'a client certificate',
   {
-    subject: member(text, 'The whole subject in the format of RFC 4514, such as `CN=prometheus,O=Example`.'),
-    name: member(text, 'The name of the user who has this certificate.'),
+    subject: member(text, 'The full subject in RFC 4514 format, such as `CN=prometheus,O=Example`.'),
+    name: member(text, "The certificate holder's username."),
   },
   {
     finish(value, report) {

@@ -22,24 +22,24 @@ const batchSize = 200
 const add = defineCommand({
   name: 'add',
   isDefault: true,
-  summary: 'Acknowledge firing alerts, so that their notifications are not repeated.',
+  summary: 'Acknowledge firing alerts to stop their reminders.',
   details: `  tocsin ack DiskFull instance=db-7 --comment='Deleting old backups' --duration=2h`,
   ...selectsAlerts,
   flags: {
     author: text({
       short: 'a',
       placeholder: 'AUTHOR',
-      help: 'Who is working on the alerts. Your user name by default.',
+      help: 'Who is working on the alerts. Defaults to your username.',
     }),
-    comment: text({ short: 'c', placeholder: 'COMMENT', help: 'A note for the others.' }),
+    comment: text({ short: 'c', placeholder: 'COMMENT', help: 'A note for other people.' }),
     duration: duration({
       short: 'd',
       default: '0s',
-      help: 'Duration, such as 30m or 4h. By default, as long as acknowledgement_defaults says, or until the alert resolves.',
+      help: 'Duration, such as 30m or 4h. By default, follows acknowledgement_defaults, or lasts until the alert resolves.',
     }),
-    end: text({ placeholder: 'TIME', help: 'End, such as `2026-01-31T03:00:00Z`. Overrides --duration.' }),
+    end: text({ placeholder: 'TIME', help: 'End time, such as `2026-01-31T03:00:00Z`. Overrides --duration.' }),
     group: toggle({
-      help: 'Also cover the alerts that join their groups, unless these are more severe. Needs an end.',
+      help: 'Also cover alerts that join the same groups, unless they are more severe. Requires an end time.',
     }),
   },
   run: async ({ flags, operands, io }) => {
@@ -69,7 +69,7 @@ const add = defineCommand({
 
 const query = defineCommand({
   name: 'query',
-  summary: 'List the acknowledged alerts.',
+  summary: 'List acknowledged alerts.',
   flags: {},
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })
@@ -80,7 +80,7 @@ const query = defineCommand({
 
 const remove = defineCommand({
   name: 'remove',
-  summary: 'Remove the acknowledgements of alerts, so that their notifications are repeated again.',
+  summary: 'Remove acknowledgements from alerts, so that reminders resume.',
   ...selectsAlerts,
   flags: {},
   run: async ({ flags, operands, io }) => {

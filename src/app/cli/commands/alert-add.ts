@@ -15,14 +15,14 @@ export const alertAdd = defineCommand({
   operandName: 'labels',
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {
-    'generator-url': text({ placeholder: 'URL', help: 'URL of the source of the alert.' }),
+    'generator-url': text({ placeholder: 'URL', help: "URL of the alert's source." }),
     start: text({
       placeholder: 'TIME',
-      help: 'Start, such as `2026-01-31T03:00:00Z` or `-5m`. By default now, or the end if that is earlier.',
+      help: 'Start time, such as `2026-01-31T03:00:00Z` or `-5m`. Defaults to now, or the end time if earlier.',
     }),
     end: text({
       placeholder: 'TIME',
-      help: 'End. By default, the alert resolves after the resolve_timeout of the server.',
+      help: "End time. By default, the alert resolves after the server's resolve_timeout.",
     }),
     annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation. Repeatable.' }),
   },

@@ -8,7 +8,7 @@ import { formatCluster } from '../output/format-status.ts'
 export const clusterShow = defineCommand({
   name: 'show',
   isDefault: true,
-  summary: 'Print the state of the cluster. With --output=extended, also its replicas.',
+  summary: "Print the cluster's state. With --output=extended, also list its replicas.",
   flags: {},
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })

@@ -12,9 +12,9 @@ import { matcherMode, readPairs } from '../read-arguments.ts'
 const routeFlags = {
   'config.file': text({
     placeholder: 'PATH',
-    help: 'Configuration file to read. By default, the configuration of the server at --alertmanager.url.',
+    help: 'Configuration file to read. Defaults to the configuration of the server at --alertmanager.url.',
   }),
-  'config.overlay': text({ placeholder: 'PATH', help: 'The overlay of that file.' }),
+  'config.overlay': text({ placeholder: 'PATH', help: 'Overlay for that file.' }),
 }
 
 const show = defineCommand({
@@ -37,7 +37,7 @@ const show = defineCommand({
 
 const test = defineCommand({
   name: 'test',
-  summary: 'Print the receivers of an alert with the given labels.',
+  summary: 'Print the receivers for an alert with the given labels.',
   details: `  tocsin config routes test --config.file=alertmanager.yml --verify.receivers=team-db team=db severity=critical`,
   operandName: 'labels',
   maxOperands: Number.POSITIVE_INFINITY,
@@ -45,9 +45,9 @@ const test = defineCommand({
     ...routeFlags,
     'verify.receivers': text({
       placeholder: 'NAMES',
-      help: 'Fail if these are not the receivers. Comma-separated, in the order of the route tree.',
+      help: 'Fail unless exactly these receivers match. Comma-separated, in route tree order.',
     }),
-    tree: toggle({ help: 'Print the routes that match, too.' }),
+    tree: toggle({ help: 'Also print the matching routes.' }),
   },
   run: async (invocation) => {
     const { flags, operands, io } = invocation
@@ -79,7 +79,7 @@ function checkLikeAmtool(operands: readonly string[], mode: MatcherMode): void {
 
 export const configRoutes = defineGroup({
   name: 'routes',
-  summary: 'Print the route tree, and the receivers of a label set.',
+  summary: 'Print the route tree, and the receivers for a label set.',
   flags: routeFlags,
   commands: [show, test],
 })

@@ -8,7 +8,7 @@ import { formatConfig } from '../output/format-status.ts'
 export const configShow = defineCommand({
   name: 'show',
   isDefault: true,
-  summary: 'Print the configuration of the server. With --output=extended, also its version.',
+  summary: "Print the server's configuration. With --output=extended, also print its version.",
   flags: {},
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })

@@ -18,7 +18,7 @@ const takesIds = { operandName: 'ids', maxOperands: Number.POSITIVE_INFINITY, fl
 const query = defineCommand({
   name: 'query',
   isDefault: true,
-  summary: 'List the notifications that were not delivered, with the reasons.',
+  summary: 'List undelivered notifications and why they were not delivered.',
   flags: { quiet: toggle({ short: 'q', help: 'Print only the ids.' }) },
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })
@@ -39,7 +39,7 @@ const query = defineCommand({
 
 const resend = defineCommand({
   name: 'resend',
-  summary: 'Send dead letters again. Fails if one of them is not accepted.',
+  summary: 'Resend dead letters. Fails unless all are accepted.',
   details: '  tocsin dead-letter resend $(tocsin dead-letter query --quiet)',
   ...takesIds,
   run: async ({ flags, operands, io }) => {
@@ -68,7 +68,7 @@ const discard = defineCommand({
 
 export const deadLetter = defineGroup({
   name: 'dead-letter',
-  summary: 'List undelivered notifications, and send them again.',
+  summary: 'List and resend undelivered notifications.',
   commands: [query, resend, discard],
 })
 

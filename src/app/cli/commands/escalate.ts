@@ -24,17 +24,17 @@ const undelivered: readonly WireOutcome['state'][] = ['waiting', 'sending', 'fai
 
 export const escalate = defineCommand({
   name: 'escalate',
-  summary: 'Notify the next escalation step of firing alerts now, and end their acknowledgements.',
+  summary: 'Escalate firing alerts to their next step now, and end their acknowledgements.',
   details: `  tocsin escalate DiskFull instance=db-7 --to=second-line
 
 Waits up to ten seconds for the notification, and exits with 1 if the step has not accepted it by then.`,
   ...selectsAlerts,
   flags: {
-    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Who asks for it. Your user name by default.' }),
+    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Who is escalating. Defaults to your username.' }),
     comment: text({ short: 'c', placeholder: 'COMMENT', help: 'A note for the step.' }),
     to: texts({
       placeholder: 'RECEIVER',
-      help: 'Notify no one unless exactly these receivers are next. Someone else may have escalated already.',
+      help: 'Escalate only if exactly these receivers are next, in case someone else has already escalated.',
     }),
   },
   run: async ({ flags, operands, io }) => {

@@ -11,18 +11,18 @@ import { requestExplanations } from '../request-explanations.ts'
 
 export const explain = defineCommand({
   name: 'explain',
-  summary: 'Say why the receivers of alerts are or are not notified.',
+  summary: "Explain why an alert's receivers are or are not notified.",
   details: `  tocsin explain 6bc9f93b02613edd          the alert with this fingerprint
   tocsin explain DiskFull instance=~db-.*  alerts with this name and these labels
 
-If no such alert is firing, the answer is about the last five that have ended. If there is none, it names the nearest alerts,
-and says what would happen to an alert with these labels.`,
+If no matching alert is firing, explains the last five that resolved. If there are none, lists the closest matches
+and shows what would happen to an alert with these labels.`,
   operandName: 'fingerprint or matchers',
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {
     at: text({
       placeholder: 'TIME',
-      help: 'Explain another time, such as `11:42`, `2026-01-31T03:00:00Z`, `-2h` or `+10m`. Past times need the history of the server.',
+      help: "Explain another time, such as `11:42`, `2026-01-31T03:00:00Z`, `-2h` or `+10m`. Past times require the server's history.",
     }),
   },
   run: async ({ flags, operands, io }) => {

@@ -33,22 +33,22 @@ const flags = {
     help: 'Start of the time range, such as `11:42`, `2026-01-31T03:00:00Z` or `-2h`.',
   }),
   to: text({ placeholder: 'TIME', help: 'End of the time range.' }),
-  receiver: text({ short: 'r', placeholder: 'NAME', help: 'Only the entries of this receiver.' }),
+  receiver: text({ short: 'r', placeholder: 'NAME', help: 'Only entries for this receiver.' }),
   kind: text({
     placeholder: 'KINDS',
     help: 'Only entries of these kinds, comma-separated, such as `notification sent,attempt failed`.',
   }),
-  search: text({ placeholder: 'WORDS', help: 'Only entries with these words.' }),
+  search: text({ placeholder: 'WORDS', help: 'Only entries containing these words.' }),
   limit: text({ short: 'n', default: '50', help: 'How many of the latest entries to list.' }),
-  all: toggle({ help: 'Also list flushes that had nothing to send, and groups that open and close.' }),
-  follow: toggle({ short: 'f', help: 'Keep printing new entries until the command is interrupted.' }),
+  all: toggle({ help: 'Also list flushes that had nothing to send, and groups opening and closing.' }),
+  follow: toggle({ short: 'f', help: 'Keep printing new entries until interrupted.' }),
 }
 
 export const history = defineCommand({
   name: 'history',
-  summary: 'List what has happened, oldest first, and follow what happens.',
-  details: `  tocsin history DiskFull --from=-2h      what has happened to alerts with this name
-  tocsin history --follow --receiver=db   what db is sent, as it happens
+  summary: 'List past events, oldest first, and follow new ones.',
+  details: `  tocsin history DiskFull --from=-2h      past events for alerts with this name
+  tocsin history --follow --receiver=db   what is sent to db, as it happens
 
 With --output=json, each line is one entry.`,
   operandName: 'fingerprint or matchers',

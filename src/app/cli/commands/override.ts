@@ -21,7 +21,7 @@ const example = 'tocsin override add on-call-a --by=on-call-c --duration=15h'
 
 const add = defineCommand({
   name: 'add',
-  summary: 'Replace a member in every rota for a time.',
+  summary: 'Temporarily replace a member in every rota.',
   details: `  ${example}`,
   operandName: 'member',
   maxOperands: 1,
@@ -29,16 +29,16 @@ const add = defineCommand({
     by: text({ placeholder: 'MEMBER', help: 'Who is on call instead.' }),
     start: text({
       placeholder: 'TIME',
-      help: "Start, such as '2027-01-31 18:00'. Now by default, and if it is in the past.",
+      help: "Start time, such as '2027-01-31 18:00'. If omitted or in the past, starts now.",
     }),
     duration: text({
       short: 'd',
       placeholder: 'DURATION',
       help: 'Duration, such as 15h or 7d. Whole days follow the local clock, as shifts do.',
     }),
-    end: text({ placeholder: 'TIME', help: "End, such as '2027-02-01 09:00'. Overrides --duration." }),
+    end: text({ placeholder: 'TIME', help: "End time, such as '2027-02-01 09:00'. Overrides --duration." }),
     comment: text({ short: 'c', placeholder: 'COMMENT', help: 'The reason, such as a holiday.' }),
-    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Who creates the override. Your user name by default.' }),
+    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Author of the override. Defaults to your username.' }),
   },
   run: async ({ flags, operands: [receiver], io }) => {
     const { by, duration, end } = flags
@@ -67,7 +67,7 @@ const add = defineCommand({
 const query = defineCommand({
   name: 'query',
   isDefault: true,
-  summary: 'List the overrides that have not ended.',
+  summary: 'List current and upcoming overrides.',
   flags: { quiet: toggle({ short: 'q', help: 'Print only the ids.' }) },
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })
@@ -95,7 +95,7 @@ const remove = defineCommand({
 
 export const override = defineGroup({
   name: 'override',
-  summary: 'Let one member of a rota replace another.',
+  summary: 'Let one rota member replace another.',
   commands: [add, query, remove],
 })
 

@@ -14,19 +14,20 @@ import { singleLine } from './single-line.ts'
 
 const test = defineCommand({
   name: 'test',
-  summary: 'Send a sample alert through a receiver, firing and resolved. Fails if a service does not accept all of it.',
+  summary:
+    'Send a sample alert through a receiver, as firing and as resolved. Fails unless every service accepts everything sent.',
   details: `  tocsin receiver test team-db --label=severity=critical
 
-The notifications are real, and may page someone. --output=extended also prints what was sent.`,
+The notifications are real and may page someone. --output=extended also prints what was sent.`,
   operandName: 'receiver',
   maxOperands: 1,
   flags: {
     integration: text({
       placeholder: 'INTEGRATION',
-      help: 'The only integration to test, such as `slack`, or `slack 2` for the second one.',
+      help: 'Test only this integration, such as `slack`, or `slack 2` for the second one.',
     }),
-    label: texts({ placeholder: 'NAME=VALUE', help: 'Label of the sample alert. Repeatable.' }),
-    annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation of the sample alert. Repeatable.' }),
+    label: texts({ placeholder: 'NAME=VALUE', help: 'Label for the sample alert. Repeatable.' }),
+    annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation for the sample alert. Repeatable.' }),
   },
   run: async ({ flags, operands: [name], io }) => {
     if (name === undefined) throw new CommandLineError('expected a receiver, such as: tocsin receiver test team-db')
@@ -49,22 +50,22 @@ const defaultUrl = 'http://localhost:9093'
 
 const preview = defineCommand({
   name: 'preview',
-  summary: 'Show what each integration of a receiver would send. Nothing is sent. Fails if a template does.',
+  summary: "Show what each of a receiver's integrations would send. Nothing is sent. Fails on template errors.",
   details: `  tocsin receiver preview team-db DiskFull                       the server's configuration and alerts
   tocsin receiver preview team-db --config.file=new.yml --watch  a file, with sample alerts
 
-With --config.file and --alertmanager.url, the file gets the alerts of the server.`,
+With both --config.file and --alertmanager.url, previews the file using the server's alerts.`,
   operandName: 'receiver and matchers',
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {
     'alertmanager.url': text({
       placeholder: 'URL',
-      help: `URL of the server. Without --config.file, it is ${defaultUrl} by default.`,
+      help: `Server URL. Without --config.file, defaults to ${defaultUrl}.`,
     }),
-    'config.file': text({ placeholder: 'PATH', help: "The configuration to preview, in place of the server's." }),
+    'config.file': text({ placeholder: 'PATH', help: "The configuration to preview instead of the server's." }),
     'config.overlay': serverFlags['config.overlay'],
     'config.expand-env': serverFlags['config.expand-env'],
-    html: text({ placeholder: 'FILE', help: 'Also write a web page, which shows mails as their readers see them.' }),
+    html: text({ placeholder: 'FILE', help: 'Also write an HTML page showing emails as recipients see them.' }),
     watch: toggle({ help: 'Print again whenever --config.file or one of its templates changes.' }),
   },
   run: async ({ flags, operands: [name, ...matchers], io }) => {
@@ -95,7 +96,7 @@ With --config.file and --alertmanager.url, the file gets the alerts of the serve
 
 export const receiver = defineGroup({
   name: 'receiver',
-  summary: 'Test receivers, and preview their messages.',
+  summary: 'Test receivers and preview their messages.',
   commands: [test, preview],
 })
 

@@ -12,19 +12,19 @@ import { filterOf } from '../request-explanations.ts'
 
 export const report = defineCommand({
   name: 'report',
-  summary: 'Show which alerts are noise, what to change, and what that would have saved and cost. Nothing is changed.',
+  summary: 'Show which alerts are noisy, what to change, and what that would have saved and cost. Nothing is changed.',
   details: `  tocsin report                                       the last week
   tocsin report --last=14d --receiver=pager team=db   what one team was paged for
 
-Nights and weekends are those of the local time zone, which TZ sets.`,
+Nights and weekends follow the local time zone, set by TZ.`,
   operandName: 'matchers',
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {
-    last: duration({ default: '7d', positive: true, help: 'Length of the period, which ends now.' }),
-    receiver: text({ short: 'r', placeholder: 'NAME', help: 'Only the notifications of this receiver.' }),
+    last: duration({ default: '7d', positive: true, help: 'Length of the period, ending now.' }),
+    receiver: text({ short: 'r', placeholder: 'NAME', help: 'Only notifications for this receiver.' }),
     replays: text({
       default: '10',
-      help: 'For how many alerts the advice is replayed. With 0, the report only counts.',
+      help: 'Number of alerts to replay the advice for. With 0, only counts are reported.',
     }),
     csv: toggle({ help: 'Print CSV, for a spreadsheet.' }),
     timeout: duration({ default: '5m', positive: true, help: 'How long to wait for the report.' }),

@@ -15,15 +15,15 @@ import { singleLine } from './single-line.ts'
 export const rota = defineCommand({
   name: 'rota',
   summary: 'Print who is on call, now and in the coming weeks.',
-  details: `The operand is a rota, or a member for its own shifts. Without it, all rotas are printed.
+  details: `Name a rota, or a member to see only their shifts. By default, all rotas are printed.
 
   tocsin rota primary --from=2027-03-01 --to=2027-04-01 --hours`,
   operandName: 'receiver',
   maxOperands: 1,
   flags: {
-    from: text({ placeholder: 'TIME', help: 'Begin with the shift at this time or day. Now by default.' }),
-    to: text({ placeholder: 'TIME', help: 'End at this time. Four weeks later by default.' }),
-    hours: toggle({ help: 'Print for how many hours each member is on call in this period.' }),
+    from: text({ placeholder: 'TIME', help: 'Begin with the shift at this time or day. Defaults to now.' }),
+    to: text({ placeholder: 'TIME', help: 'End at this time. Defaults to four weeks later.' }),
+    hours: toggle({ help: 'Print how many hours each member is on call in this period.' }),
   },
   run: async ({ flags, operands: [receiver], io }) => {
     const now = new SystemClock().now()

@@ -23,16 +23,19 @@ import { endOfSilence } from '../silence-period.ts'
 
 export const silenceAdd = defineCommand({
   name: 'add',
-  summary: 'Create a silence, and print its id.',
+  summary: 'Create a silence and print its id.',
   details: `  tocsin silence add DiskFull instance=~'db-.*' --comment='The new disks are on their way' --duration=4h`,
   operandName: 'matchers',
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {
-    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Author of the silence. Your user name by default.' }),
+    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Author of the silence. Defaults to your username.' }),
     'require-comment': toggle({ default: 'true', hidden: true, help: 'Whether --comment is required.' }),
     duration: text({ short: 'd', default: '1h', help: 'Duration of the silence, such as 30m, 4h or 1d12h.' }),
-    start: text({ placeholder: 'TIME', help: 'Start, such as `22:00`, `2026-01-31 22:00` or `+2h`. Now by default.' }),
-    end: text({ placeholder: 'TIME', help: 'End. Overrides --duration.' }),
+    start: text({
+      placeholder: 'TIME',
+      help: 'Start time, such as `22:00`, `2026-01-31 22:00` or `+2h`. Defaults to now.',
+    }),
+    end: text({ placeholder: 'TIME', help: 'End time. Overrides --duration.' }),
     comment: text({ short: 'c', placeholder: 'COMMENT', help: 'Comment, such as the reason for the silence.' }),
     annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation. Repeatable.' }),
   },

@@ -15,16 +15,16 @@ import { postable } from './silence-update.ts'
 
 export const silenceImport = defineCommand({
   name: 'import',
-  summary: 'Create silences from a JSON file or from standard input, and print their ids.',
+  summary: 'Create silences from a JSON file or standard input, and print their ids.',
   details: `  tocsin silence query -o json --alertmanager.url=http://old:9093 > silences.json
   tocsin silence import silences.json
 
-A silence whose id exists already is updated. Silences that have ended are left out. If a silence is invalid, none is imported.
-Only the server knows its limits and its policy: if it refuses a silence, the others are imported.`,
+If an id already exists, that silence is updated. Expired silences are skipped. If any silence is invalid, none are imported.
+Only the server knows its limits and policy: if it rejects a silence, the others are still imported.`,
   operandName: 'file',
   maxOperands: 1,
   flags: {
-    force: toggle({ short: 'f', help: 'Create new silences even for ids that exist already.' }),
+    force: toggle({ short: 'f', help: 'Create new silences even if their ids already exist.' }),
     worker: number({ short: 'w', default: '8', whole: true, help: 'Maximum number of concurrent requests.' }),
   },
   run: async ({ flags, operands: [file], io, asksForJson }) => {

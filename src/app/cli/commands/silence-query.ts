@@ -18,17 +18,17 @@ export const silenceQuery = defineCommand({
   details: `  tocsin silence query                        silences that have not expired
   tocsin silence query DiskFull               silences with the matcher alertname="DiskFull"
   tocsin silence query --within=8h            silences that expire within 8 hours
-  tocsin silence query --expired --within=2h  silences that have expired in the last 2 hours`,
+  tocsin silence query --expired --within=2h  silences that expired in the last 2 hours`,
   operandName: 'matchers',
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {
-    expired: toggle({ help: 'List expired silences instead of the others.' }),
+    expired: toggle({ help: 'List only expired silences.' }),
     quiet: toggle({ short: 'q', help: 'Print only the ids.' }),
-    'created-by': text({ placeholder: 'AUTHOR', help: 'List only the silences of this author.' }),
+    'created-by': text({ placeholder: 'AUTHOR', help: 'List only silences by this author.' }),
     id: text({ placeholder: 'ID', help: 'List only the silence with this id.' }),
     within: duration({
       default: '0s',
-      help: 'List only silences that expire within this time or, with --expired, have expired within it.',
+      help: 'List only silences that expire within this time or, with --expired, expired within it.',
     }),
   },
   run: async ({ flags, operands, io, isAmtool }) => {

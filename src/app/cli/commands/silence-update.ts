@@ -13,15 +13,15 @@ import { checkPeriod, endOfSilence } from '../silence-period.ts'
 
 export const silenceUpdate = defineCommand({
   name: 'update',
-  summary: 'Change the time or the comment of silences.',
+  summary: "Change silences' times or comments.",
   details: `  tocsin silence update 0f2a4c1e-8d39-4c52-9a0e-6f1f3b7a52d1 --duration=8h`,
   operandName: 'ids',
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {
     quiet: toggle({ short: 'q', help: 'Print only the ids.' }),
     duration: text({ short: 'd', placeholder: 'DURATION', help: 'New duration, counted from the start.' }),
-    start: text({ placeholder: 'TIME', help: 'New start, such as `2026-01-31T03:00:00Z` or `+2h`.' }),
-    end: text({ placeholder: 'TIME', help: 'New end. Overrides --duration.' }),
+    start: text({ placeholder: 'TIME', help: 'New start time, such as `2026-01-31T03:00:00Z` or `+2h`.' }),
+    end: text({ placeholder: 'TIME', help: 'New end time. Overrides --duration.' }),
     comment: text({ short: 'c', placeholder: 'COMMENT', help: 'New comment.' }),
   },
   run: async ({ flags, operands, io }) => {

@@ -12,7 +12,7 @@ export const simulate = defineCommand({
   name: 'simulate',
   summary:
     'Replay the history with another configuration, and show how the notifications would differ. Nothing is sent.',
-  details: `  tocsin simulate --config.file=new.yml                               the last day of the server
+  details: `  tocsin simulate --config.file=new.yml                               the server's last 24 hours
   tocsin simulate --config.file=new.yml --last=7d --history.file=h.db  the last week in a file
 
 The simulation runs in this process. The server only supplies its history.`,
@@ -22,17 +22,17 @@ The simulation runs in this process. The server only supplies its history.`,
     'config.expand-env': serverFlags['config.expand-env'],
     'history.file': text({
       placeholder: 'PATH',
-      help: 'Read the history from this file instead of a server: an export in lines of JSON, or a history.db.',
+      help: 'Read the history from this file instead of a server: a JSON Lines export, or a history.db.',
     }),
     last: duration({ default: '1d', positive: true, help: 'Length of the time range.' }),
     to: text({
       placeholder: 'TIME',
-      help: 'End of the time range, such as `2026-01-31T03:00:00Z` or `-2h`. By default, the end of the history.',
+      help: 'End of the time range, such as `2026-01-31T03:00:00Z` or `-2h`. Defaults to the end of the history.',
     }),
     timeout: duration({
       default: '5m',
       positive: true,
-      help: 'After this time, the simulation ends with what it has found.',
+      help: 'Stop the simulation after this long and show the results so far.',
     }),
   },
   run: async ({ flags, io }) => {

@@ -26,7 +26,7 @@ export const templateRender = defineCommand({
     }),
     'template.data': text({
       placeholder: 'PATH',
-      help: 'JSON file with the data, in the format of a webhook body. By default, there are two sample alerts.',
+      help: 'JSON data file, in webhook body format. Defaults to two sample alerts.',
     }),
   },
   run: async ({ flags, io, asksForJson }) => {

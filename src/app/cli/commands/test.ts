@@ -7,7 +7,7 @@ import { matcherMode } from '../read-arguments.ts'
 
 export const test = defineCommand({
   name: 'test',
-  summary: 'Run tests of configurations, which say who is notified of which alerts. Nothing is sent.',
+  summary: 'Run configuration tests, which specify who is notified of which alerts. Nothing is sent.',
   details: `  tocsin test alertmanager.test.yml
   tocsin test --coverage tests/ 'teams/**/*.test.yml'`,
   operandName: 'files, folders or patterns',
@@ -22,12 +22,15 @@ export const test = defineCommand({
     }),
     junit: text({
       placeholder: 'PATH',
-      help: 'Also write the results to this file in the XML format of JUnit, for CI systems.',
+      help: 'Also write the results to this file in JUnit XML format, for CI systems.',
     }),
     coverage: toggle({ help: 'List the routes, inhibition rules, time intervals and receivers that no test reaches.' }),
-    lcov: text({ placeholder: 'PATH', help: 'Write the coverage to this file in the format of lcov, for code hosts.' }),
+    lcov: text({
+      placeholder: 'PATH',
+      help: 'Write the coverage to this file in lcov format, for code hosting services.',
+    }),
     record: toggle({
-      help: 'Rewrite the test files so that they expect what is sent now, and name the expectations that are removed.',
+      help: 'Rewrite the test files to expect what is sent now, and list any removed expectations.',
     }),
     'config.expand-env': serverFlags['config.expand-env'],
   },

@@ -26,13 +26,13 @@ const query = defineCommand({
 
 const add = defineCommand({
   name: 'add',
-  summary: 'Create a schedule, and print its id.',
+  summary: 'Create a schedule and print its id.',
   details: `  tocsin schedule add team=db --cron='0 22 * * SAT' --time-zone=Europe/Berlin --duration=4h --comment='Weekly backup'`,
   operandName: 'matchers',
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {
     ...scheduleFlags,
-    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Author of the silences. Your user name by default.' }),
+    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Author of the silences. Defaults to your username.' }),
   },
   run: async ({ flags, operands, io, asksForJson }) => {
     const mode = matcherMode(flags)
@@ -50,7 +50,7 @@ const add = defineCommand({
 
 const update = defineCommand({
   name: 'update',
-  summary: 'Change a schedule, and replace its silences.',
+  summary: 'Change a schedule and replace its silences.',
   details: '  tocsin schedule update ID --duration=6h --except=2026-12-26',
   operandName: 'id',
   maxOperands: 1,
@@ -65,7 +65,7 @@ const update = defineCommand({
 
 const preview = defineCommand({
   name: 'preview',
-  summary: 'Print the next ten occurrences of a schedule, or of a rule that is not saved.',
+  summary: 'Print the next ten windows of a schedule or an unsaved rule.',
   details: `  tocsin schedule preview --rrule='FREQ=MONTHLY;BYDAY=2TU;BYHOUR=22' --duration=3h`,
   operandName: 'id',
   maxOperands: 1,
@@ -85,16 +85,16 @@ const preview = defineCommand({
 
 const skip = defineCommand({
   name: 'skip',
-  summary: 'Skip one occurrence of a schedule.',
+  summary: "Skip one of a schedule's windows.",
   details: '  tocsin schedule skip ID',
   operandName: 'id',
   maxOperands: 1,
   flags: {
     at: text({
       placeholder: 'DATE',
-      help: 'Day (YYYY-MM-DD) or time at which it begins. By default, the current or next one.',
+      help: 'Day (YYYY-MM-DD) or time when the window begins. Defaults to the current or next window.',
     }),
-    undo: toggle({ help: 'Restore the occurrence instead.' }),
+    undo: toggle({ help: 'Restore the window instead.' }),
   },
   run: async ({ flags, operands: [id], io }) => {
     await using api = await connect({ flags, io })
@@ -109,7 +109,7 @@ const skip = defineCommand({
 
 const remove = defineCommand({
   name: 'delete',
-  summary: 'Delete a schedule, and expire its silences.',
+  summary: 'Delete a schedule and expire its silences.',
   operandName: 'id',
   maxOperands: 1,
   flags: {},

@@ -8,9 +8,12 @@ import { matcherMode, readPairs } from '../read-arguments.ts'
 /** They have no defaults, because `schedule update` changes only what is given. */
 export const recurrenceFlags = {
   cron: text({ placeholder: 'EXPRESSION', help: 'When each silence begins, such as `0 22 * * SAT`.' }),
-  rrule: text({ placeholder: 'RULE', help: 'The same by RFC 5545, such as `FREQ=MONTHLY;BYDAY=2TU;BYHOUR=22`.' }),
+  rrule: text({
+    placeholder: 'RULE',
+    help: 'The same, as an RFC 5545 rule such as `FREQ=MONTHLY;BYDAY=2TU;BYHOUR=22`.',
+  }),
   duration: text({ short: 'd', placeholder: 'DURATION', help: 'Duration of each silence, such as 30m or 4h.' }),
-  'time-zone': text({ placeholder: 'NAME', help: 'Time zone, such as Europe/Berlin. A new schedule has UTC.' }),
+  'time-zone': text({ placeholder: 'NAME', help: 'Time zone, such as Europe/Berlin. New schedules default to UTC.' }),
   start: text({ placeholder: 'DATE', help: 'First day or time, such as `2026-01-31` or `2026-01-31T22:00`.' }),
   until: text({ placeholder: 'DATE', help: 'Last day or time at which a silence may begin.' }),
   except: texts({ placeholder: 'DATE', help: 'A day or time at which no silence begins. Repeatable.' }),
@@ -20,7 +23,7 @@ export const recurrenceFlags = {
 export const scheduleFlags = {
   ...recurrenceFlags,
   comment: text({ short: 'c', placeholder: 'COMMENT', help: 'Comment, such as the reason for the silences.' }),
-  annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation of each silence. Repeatable.' }),
+  annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation for each silence. Repeatable.' }),
 }
 
 /** Returns the texts of a recurrence that the command line has. */

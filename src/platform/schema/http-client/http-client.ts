@@ -44,7 +44,7 @@ const members = {
   bearer_token_file: member(filePath, 'Same as `credentials_file` in `authorization`.', {
     deprecated: 'use authorization: {credentials_file: …}',
   }),
-  tls_config: member(tlsConfig, 'TLS settings of the connection.'),
+  tls_config: member(tlsConfig, 'TLS settings for the connection.'),
   follow_redirects: member(boolean, 'Follow HTTP redirects.', { initial: true, always: true }),
   enable_http2: member(boolean, 'Use HTTP/2 if the server supports it.', { initial: true, always: true }),
   ...proxyMembers,

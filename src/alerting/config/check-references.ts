@@ -67,7 +67,7 @@ function checkReceiverNames(file: ConfigFile, { receivers }: KnownNames, context
   const fallbacks = file.receivers.map((owner) => ({ name: owner.fallback, owner, key: 'fallback' }))
   for (const { name, owner, key } of [...receiverReferences(file), ...fallbacks]) {
     if (name === '' || receivers.has(name)) continue
-    const note = file.include.length > 0 ? ' Only the receivers of the main file are visible in other files.' : ''
+    const note = file.include.length > 0 ? ' Only receivers in the main file are visible in other files.' : ''
     context.reportAt(owner, key, `there is no receiver "${name}"`, suggestion(name, receivers, 'receivers') + note)
   }
 }

@@ -30,7 +30,7 @@ export function checkRotas(
     if (hasIntegrations(member) || context.faultyKeysOf(member).size > 0) return undefined
     return [
       `the receiver "${name}" has no integrations, so no one would be notified during its shift`,
-      'Add an integration to it. For times without anyone on call, give the route time intervals.',
+      'Add an integration to it. For times when no one is on call, add time intervals to the route.',
     ]
   }
 
@@ -44,6 +44,6 @@ export function checkRotas(
     if (path.length > 2) return undefined
     return other === undefined
       ? [`there is no receiver "${name}"`, suggest(name)]
-      : [`"${name}" is not a rota`, 'Name a receiver that has the key rota.']
+      : [`"${name}" is not a rota`, 'Use a receiver with a rota key.']
   }
 }

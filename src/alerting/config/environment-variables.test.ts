@@ -51,7 +51,7 @@ test('a variable that is not set is an error in its line, and the only one', () 
       'am.yml:7:14: the environment variable NONE is not set',
       '  7 |     api_url: *********',
       '    |              ^^^^^^^^^',
-      '    = Set it, or write a default: ${NONE:-default}.',
+      '    = Set it, or provide a default: ${NONE:-default}.',
     ].join('\n'),
   )
 })

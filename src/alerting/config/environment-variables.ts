@@ -51,7 +51,7 @@ export class EnvironmentVariables {
       const value = this.#environment[name] || initial
       if (value === undefined) {
         const message = `the environment variable ${name} is not set`
-        this.#missing.push({ range, message, hint: `Set it, or write a default: \${${name}:-default}.` })
+        this.#missing.push({ range, message, hint: `Set it, or provide a default: \${${name}:-default}.` })
         return whole
       }
       if (value.length >= minSecretLength) this.#values.add(value)

@@ -4,13 +4,14 @@
 import { nearestName } from '../../model/nearest-name.ts'
 import type { TemplateSet } from '../../platform/template/template-set.ts'
 
-const fromRules = 'It exists only in alerting rules. Use it in an annotation of the rule, and the annotation here.'
+const fromRules =
+  "It exists only in alerting rules. Use it in one of the rule's annotations, then use that annotation here."
 const arithmetic =
-  'Templates have only add and sub. Let the alerting rule calculate, and put the result into an annotation.'
+  'The only arithmetic functions are add and sub. Do the calculation in the alerting rule, and put the result in an annotation.'
 
 /** Functions that other programs have, and what to use instead. */
 const foreignFunctions: Readonly<Record<string, string>> = {
-  markdown: 'It exists only in bridges such as prometheus-webhook-dingtalk. Write the markup of the service itself.',
+  markdown: "It exists only in bridges such as prometheus-webhook-dingtalk. Use the service's own markup.",
   coalesce: 'Use or: {{ or .CommonLabels.team "unknown" }}.',
   ternary: 'Use {{ if … }}…{{ else }}…{{ end }}.',
   replace: 'Use reReplaceAll: {{ reReplaceAll "pattern" "replacement" .CommonLabels.team }}.',
@@ -72,9 +73,12 @@ export function templateHint(message: string, templates: TemplateSet, unmatched:
     const isFromRules = ['$labels', '$value', '$externalLabels', '$externalURL'].includes(variable)
     return isFromRules ? fromRules : `Set it first: {{ ${variable} := … }}.`
   }
-  if (message.includes('index out of range')) return 'Check first that there is one: {{ if .Alerts.Firing }}…{{ end }}.'
+  if (message.includes('index out of range'))
+    return 'First check that the item exists: {{ if .Alerts.Firing }}…{{ end }}.'
   const [, field = '', type = ''] = /can't evaluate field (\w+) in type template\.(\w+)/.exec(message) ?? []
-  return field === '' ? 'The language is described at https://pkg.go.dev/text/template.' : fieldHint(field, type)
+  return field === ''
+    ? 'The template language is documented at https://pkg.go.dev/text/template.'
+    : fieldHint(field, type)
 }
 
 function missingTemplateHint(name: string, templates: TemplateSet, unmatched: readonly string[]): string {
@@ -86,8 +90,8 @@ function missingTemplateHint(name: string, templates: TemplateSet, unmatched: re
   )
   const suggestion = nearest && `Did you mean "${nearest}"?`
   if (unmatched.length === 0)
-    return suggestion ?? `Define it with {{ define "${name}" }} in a file that templates refers to.`
-  const cause = `No file matches ${unmatched.join(' or ')} in templates. Relative paths start at the folder of the configuration file.`
+    return suggestion ?? `Define it with {{ define "${name}" }} in a file listed under templates.`
+  const cause = `No file matches ${unmatched.join(' or ')} in templates. Paths are relative to the folder containing the configuration file.`
   return suggestion ? `${cause} ${suggestion}` : cause
 }
 
@@ -95,19 +99,19 @@ function functionHint(name: string, known: readonly string[]): string {
   const foreign = Object.hasOwn(foreignFunctions, name) ? foreignFunctions[name] : undefined
   if (foreign !== undefined) return foreign
   const nearest = nearestName(name, known)
-  return nearest === undefined ? `The functions are: ${known.toSorted().join(', ')}.` : `Did you mean "${nearest}"?`
+  return nearest === undefined ? `Available functions: ${known.toSorted().join(', ')}.` : `Did you mean "${nearest}"?`
 }
 
 function fieldHint(field: string, type: string): string {
   const isAlert = type === 'Alert'
-  if (isAlert && notificationFields.includes(field)) return `Inside of range, write $.${field}.`
+  if (isAlert && notificationFields.includes(field)) return `Inside range, write $.${field}.`
   if (!isAlert && ['Labels', 'Annotations'].includes(field)) {
     return `Write .Common${field}, or {{ range .Alerts }}{{ .${field} }}{{ end }}.`
   }
   if (!isAlert && alertFields.includes(field))
-    return `Only alerts have it: {{ range .Alerts }}{{ .${field} }}{{ end }}.`
+    return `Only individual alerts have this field: {{ range .Alerts }}{{ .${field} }}{{ end }}.`
   const fields = isAlert ? ['Status', ...alertFields] : ['Status', ...notificationFields]
   const nearest = fields.find((name) => name.toLowerCase() === field.toLowerCase()) ?? nearestName(field, fields)
   if (nearest !== undefined) return `Did you mean .${nearest}?`
-  return `The fields are: ${fields.join(', ')}. Labels are in ${isAlert ? '.Labels' : '.CommonLabels'}.`
+  return `Available fields: ${fields.join(', ')}. Labels are in ${isAlert ? '.Labels' : '.CommonLabels'}.`
 }

@@ -102,7 +102,7 @@ async function checkWebConfig(name: string, text: string): Promise<CheckedFile> 
     if (tlsServerConfig.enabled) tlsOptions(tlsServerConfig)
     return { name, isValid: true, problems: [] }
   } catch (error) {
-    const hint = 'Check tls_server_config, and the files that it names.'
+    const hint = 'Check tls_server_config and the files it refers to.'
     const problems = error instanceof ConfigError ? error.problems : [fileProblem(name, errorMessage(error), hint)]
     return { name, isValid: false, problems }
   }

@@ -42,10 +42,10 @@ export function decodeUpload({
   for (const [index, pattern] of config.templates.entries()) {
     if (loaded.templates.includes(pattern)) continue
     const hint =
-      'The templates of the configuration in force are used instead. To try other files, use tocsin simulate.'
+      'The templates from the running configuration are used instead. To try other files, use tocsin simulate.'
     context.diagnostics.warn(
       context.positionOfItem(decoded, 'templates', index),
-      'the server reads no files for an uploaded configuration',
+      'the server does not read files for an uploaded configuration',
       hint,
     )
   }

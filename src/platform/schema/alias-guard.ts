@@ -43,7 +43,7 @@ export class AliasGuard {
     this.#diagnostics.report(
       node,
       'the aliases of this file expand to too many values',
-      'Replace some of them by their values, or nest them less deeply.',
+      'Replace some of them with their values, or nest them less deeply.',
     )
     throw new DecodingAborted()
   }

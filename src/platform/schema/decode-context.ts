@@ -130,7 +130,7 @@ export class DecodeContext {
       else if (from.kind === 'mapping') fill(from)
       else {
         const message = 'a merge key (<<) takes a mapping or a list of mappings'
-        this.diagnostics.report(from, message, 'Use an alias of a mapping.')
+        this.diagnostics.report(from, message, 'Use an alias that refers to a mapping.')
       }
     }
     if (node.kind === 'sequence') for (const item of node.items.toReversed()) fillFrom(item)
@@ -143,7 +143,7 @@ export class DecodeContext {
     this.#aliases.count(node)
     if (node.kind === 'alias') return this.#aliases.follow(node, (target) => this.keyText(target))
     if (node.kind === 'scalar') return scalarText(node, this.diagnostics)
-    this.diagnostics.report(node, 'a key has to be a string', 'Write the name of a key.')
+    this.diagnostics.report(node, 'a key has to be a string', 'Use a key name.')
     return undefined
   }
 

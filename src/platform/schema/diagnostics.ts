@@ -187,7 +187,7 @@ export class Diagnostics {
     return {
       range: { start: offset + from + index, end: offset + from + index + 1 },
       message: `this is ${code === '00A0' ? 'a no-break space' : 'a special space'} (U+${code}), which YAML does not take for a blank`,
-      hint: 'Replace each such space with an ordinary one. Text that is pasted from a web page or a chat often has them.',
+      hint: 'Replace these spaces with ordinary ones. Text pasted from a web page or chat often contains them.',
     }
   }
 
@@ -228,11 +228,11 @@ export class Diagnostics {
     if (!(holdsNames && at.kind === 'scalar' && /^[\w., -]+$/.test(at.text))) this.mask(at)
     const found = at.kind === 'scalar' ? 'a single value' : at.kind === 'mapping' ? 'a mapping' : 'a list'
     if (expected === 'a list' && at.kind === 'mapping') {
-      this.report(at, 'expected a list, found a mapping', 'Begin each item of the list with a dash and a blank.')
+      this.report(at, 'expected a list, found a mapping', 'Start each list item with a dash and a space.')
       return
     }
     const lacksBlank = expected === 'a mapping' && at.kind === 'scalar' && /^\w+:\S/.test(at.text)
-    const hint = lacksBlank ? 'Write a blank after the colon: `key: value`.' : kindHints[expected]
+    const hint = lacksBlank ? 'Add a space after the colon: `key: value`.' : kindHints[expected]
     this.report(at, `expected ${expected}, found ${found}`, hint ?? 'Write a single value.')
   }
 
@@ -254,11 +254,11 @@ export class Diagnostics {
  */
 const continuedValue = {
   message: 'this value goes on in the next line',
-  hint: 'If the next line is a key, indent it like this one, and put a blank after its colon. Otherwise, put the value in quotes.',
+  hint: 'If the next line is a key, indent it like this one, and put a space after its colon. Otherwise, put the value in quotes.',
 }
 
 const kindHints: Readonly<Record<string, string>> = {
-  'a list': 'Put it in brackets, such as [a, b]. Or write each item on a line of its own that begins with a dash.',
+  'a list': 'Put it in brackets, such as [a, b]. Or put each item on its own line, starting with a dash.',
   'a mapping': 'Write `key: value` on indented lines.',
 }
 

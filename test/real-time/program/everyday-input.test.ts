@@ -149,7 +149,7 @@ describe('check-config', () => {
     ['Did you mean group_by: [alertname, instance]?', true],
     ['line 2 is not UTF-8', true],
     ['Write .CommonLabels', true],
-    ["a curly quote is a part of the label's name", false],
+    ['a curly quote is part of the label name', false],
   ])('passes with the hint "%s"', async (hint, isLogged) => {
     const { code, text } = await tocsin('check-config', '--strict', join(scratch.path, 'alertmanager.yml'))
     expect({ code, text }).toEqual({ code: 0, text: expect.stringContaining(hint) })
@@ -162,7 +162,7 @@ describe('check-config', () => {
       'tls.yml',
       `global: { ${key}: {} }\nroute: { receiver: a }\nreceivers: [{ name: a }]`,
     )
-    expect((await tocsin('check-config', file)).text).toContain(`For mail, use smtp_${key}`)
+    expect((await tocsin('check-config', file)).text).toContain(`For email, use smtp_${key}`)
   })
 })
 

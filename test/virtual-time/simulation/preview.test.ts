@@ -81,5 +81,5 @@ test.each([
   ['{{ or .CommonAnnotations.summary (index .Alerts 0).Annotations.summary }}', 'alertname', undefined],
 ])('check-config --strict passes %s grouped by %s, and says: %s', async (text, groupBy, expected) => {
   const { code, stderr } = await runCommand(['check-config', '--strict'], configWith(slack(text), [groupBy]))
-  expect([code, /hint: this text (.*) once/.exec(stderr)?.[1]]).toEqual([0, expected])
+  expect([code, /hint: this text (.*) when two/.exec(stderr)?.[1]]).toEqual([0, expected])
 })

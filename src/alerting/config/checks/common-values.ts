@@ -52,7 +52,7 @@ export function* checkCommonValues({ decoded, context, config, now }: CheckedCon
       if (!isEmpty && (two.includes(sentence) || !one.includes(sentence))) continue
       yield {
         range: context.diagnostics.find(`${cause.field}.${cause.name}`, node) ?? node.range,
-        message: `this text ${isEmpty ? 'is empty' : 'loses its only sentence'} once two alerts of a group differ in ${cause.name}`,
+        message: `this text ${isEmpty ? 'is empty' : 'loses its only sentence'} when two alerts in a group differ in ${cause.name}`,
         hint: `Read it from each alert, with {{ range .Alerts }}, or use {{ template "tocsin.text" . }} or "tocsin.title". tocsin receiver preview shows the message.`,
       }
     } catch (error) {

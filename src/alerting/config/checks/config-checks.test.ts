@@ -62,9 +62,9 @@ receivers:
   msteamsv2_configs: [{webhook_url: 'https://p.westeurope.logic.azure.com:443/s'}]
   opsgenie_configs: [{api_key: k}]
 `,
-    expect.stringMatching(/^4:35: Microsoft has retired the Office 365 connectors/),
-    expect.stringMatching(/^5:37: the URLs of Teams workflows .* ended on 2025-11-30/),
-    expect.stringMatching(/^6:\d+: Opsgenie ends on 2027-04-05\. Move to Jira Service Management/),
+    expect.stringMatching(/^4:35: Microsoft has retired Office 365 connectors/),
+    expect.stringMatching(/^5:37: Teams workflow .* were retired on 2025-11-30/),
+    expect.stringMatching(/^6:\d+: Opsgenie shuts down on 2027-04-05\. Move to Jira Service Management/),
   ],
   [
     'JSON into which texts get without toJson',
@@ -75,7 +75,7 @@ receivers:
   - {url: 'http://h', content_type: application/json, body: '["{{ .CommonAnnotations.text }}"]'}
   - {url: 'http://h', content_type: application/json, body: '["{{ .Status }}", {{ toJson .CommonAnnotations.text }}]'}
 `,
-    expect.stringMatching(/^5:\d+: this body is not valid JSON if an alert has a quotation mark/),
+    expect.stringMatching(/^5:\d+: this body is not valid JSON if an alert contains a quotation mark/),
   ],
   [
     'such JSON without a content type',
@@ -89,7 +89,7 @@ receivers:
   - {url: 'http://h', body: '{"text": {{ toJson .CommonAnnotations.summary }}}'}
   - {url: 'http://h', body: '[{{ .CommonLabels.severity }}] "{{ .CommonAnnotations.summary }}"'}
 `,
-    `5:29: this body is not valid JSON if an alert has a quotation mark or a line break. Write a mapping, whose texts Tocsin escapes: body: {key: …, cards: [{text: '{{ .CommonAnnotations.summary }} … {{ index .CommonLabels "b" }}'}]}. Or pass each text through toJson, without quotes around it, and set content_type: application/json.`,
+    `5:29: this body is not valid JSON if an alert contains a quotation mark or a line break. Use a mapping, so that Tocsin escapes the strings: body: {key: …, cards: [{text: '{{ .CommonAnnotations.summary }} … {{ index .CommonLabels "b" }}'}]}. Or pass each string through toJson, without quotes around it, and set content_type: application/json.`,
     expect.stringMatching(/^6:\d+: this body is not valid JSON/),
     expect.stringMatching(/^7:\d+: this payload is not valid JSON/),
   ],
@@ -114,30 +114,30 @@ receivers:
   [
     'copies for others than the recipients',
     inEmail(`to: a@x, headers: {cc: 'a@x, b@x', BCC: c@x}`),
-    expect.stringContaining('the header Cc has an address that is not in to'),
-    expect.stringContaining('the header Bcc has an address that is not in to'),
+    expect.stringContaining('an address in the Cc header is not in `to`'),
+    expect.stringContaining('an address in the Bcc header is not in `to`'),
   ],
   ...['a@x; b@x', 'a@x b@x', 'a@x;b@x;'].map(
     (to): Row => [
       `the recipients ${to}`,
       inEmail(`to: '${to}'`),
-      '2:74: every mail fails, because this is not a list of addresses. Separate the addresses with commas: a@x, b@x',
+      '2:74: every email fails, because this is not a list of addresses. Separate the addresses with commas: a@x, b@x',
     ],
   ),
-  ['a recipient that is only a name', inEmail('to: ops'), expect.stringContaining('Write it like a@example.org')],
+  ['a recipient that is only a name', inEmail('to: ops'), expect.stringContaining('Use the format a@example.org')],
   ['recipients with names, and a group', inEmail(`to: '"A; B" <a@x>, ops: b@x, c@x;'`)],
   [
     'a global sender that is only a name, and a port that is none',
     `global: {smtp_from: 'Alerts - Staging', smtp_smarthost: 'x:5877777'}\nroute: {receiver: a}\nreceivers: [{name: a, email_configs: [{to: a@x}, {to: b@x}]}]`,
-    `1:21: every mail fails, because the sender is not an address. Write one address, such as '"Alerts - Staging" <alerts@example.org>'.`,
-    expect.stringMatching(/^1:57: every mail fails, because this address does not end with a port/),
+    `1:21: every email fails, because the sender is not an address. Write one address, such as '"Alerts - Staging" <alerts@example.org>'.`,
+    expect.stringMatching(/^1:57: every email fails, because this address does not end with a port/),
   ],
   ['a global sender that no mail has', `global: {smtp_from: Alerts}\n${inEmail('to: a@x')}`],
   ['two senders', inEmail('to: a@x').replace('f@x', `'f@x, g@x'`), expect.stringContaining('more than one address')],
   [
     "a severity that PagerDuty's newer API does not have",
     'route: {receiver: a}\nreceivers: [{name: a, pagerduty_configs: [{routing_key: k, severity: high}, {service_key: k, severity: high}]}]',
-    '2:70: PagerDuty does not know this severity, so Tocsin has to replace it in every event. Write critical, error, warning or info.',
+    '2:70: PagerDuty does not recognize this severity, so Tocsin has to replace it in every event. Write critical, error, warning or info.',
   ],
   [
     'line breaks in headers',
@@ -155,13 +155,13 @@ receivers:
   [
     'a template in http_headers',
     inSlack('a', `http_config: {http_headers: {Title: {values: ['{{ .Status }}']}}}`),
-    expect.stringMatching(/^6:\d+: the header Title is sent as it is written/),
+    expect.stringMatching(/^6:\d+: the Title header is sent as written/),
   ],
   ['template files', `${base}templates: ['*.tmpl']\n`],
   [
     'template files that do not exist',
     `${base}templates: ['*.tmpl', 'x/*.tmpl']\n`,
-    '4:23: there is no file that matches x/*.tmpl. Relative paths start at the folder of the configuration file. There is no ** for subfolders.',
+    '4:23: no file matches x/*.tmpl. Paths are relative to the folder containing the configuration file. ** for subfolders is not supported.',
   ],
   [
     'a receiver without a route',
@@ -171,7 +171,7 @@ receivers:
   [
     'a fallback without integrations',
     'receivers: [{name: a, fallback: b}, {name: b}]\nroute: {receiver: a}\n',
-    '1:33: the fallback "b" has no integrations. No one is notified while "a" fails. Add an integration to the fallback, or choose another receiver.',
+    '1:33: the fallback "b" has no integrations. No one is notified while "a" is failing. Add an integration to the fallback, or choose another receiver.',
   ],
   [
     'a fallback with one',
@@ -180,12 +180,12 @@ receivers:
   [
     'a time interval in the past',
     `${base}time_intervals: [{name: move, time_intervals: [{years: [2024, "2025"]}, {years: ["2026"]}]}]\n`,
-    '4:56: this part of the time interval "move" is in the past. It has no effect any more. Change its years, or remove it.',
+    '4:56: this part of the time interval "move" is in the past. It no longer has any effect. Change its years, or remove it.',
   ],
   [
     'a month in the past',
     `${base}time_intervals: [{name: move, time_intervals: [{years: ["2026"], months: [may]}, {years: ["2026"], months: [june]}]}]\n`,
-    '4:56: this part of the time interval "move" is in the past. It has no effect any more. Change its years, or remove it.',
+    '4:56: this part of the time interval "move" is in the past. It no longer has any effect. Change its years, or remove it.',
   ],
 ]
 
@@ -193,12 +193,12 @@ const values: readonly Row[] = [
   [
     'a token that is a placeholder',
     'route: {receiver: a}\nreceivers:\n- name: a\n  telegram_configs: [{chat_id: 1, bot_token: "${TOKEN}"}]\n',
-    '4:47: environment variables, such as TOKEN, are not expanded. Start with --config.expand-env. Or put the value into a file, and use the key that ends in _file.',
+    '4:47: environment variables, such as TOKEN, are not expanded. Start with --config.expand-env. Or put the value in a file, and use the key ending in _file.',
   ],
   [
     'a channel without quotes',
     inSlack('x', 'channel: #alerts'),
-    `6:14: this channel is a comment, because it has no quotes. Write channel: '#alerts'.`,
+    `6:14: this channel is read as a comment, because it is not quoted. Write channel: '#alerts'.`,
   ],
 ]
 
@@ -206,7 +206,7 @@ const matchers: readonly Row[] = [
   [
     'single quotes',
     `${base}  routes: [{matchers: ["a = 'b c'"]}]\n`,
-    `4:24: in the matcher a = 'b c', the single quotes are a part of the value. Did you mean a="b c"? Matchers have double quotes.`,
+    `4:24: in the matcher a = 'b c', the single quotes are part of the value. Did you mean a="b c"? Matchers use double quotes.`,
   ],
   ['single quotes in double quotes', `${base}  routes: [{matchers: ['a="''b''"']}]\n`],
   [
@@ -224,24 +224,24 @@ const routes: readonly Row[] = [
   [
     'a route after one that matches everything',
     `${base}  routes:\n  - {}\n  - {matchers: [a=b]}\n`,
-    '6:16: no alert can reach this route, because the route in line 5 matches all of its alerts first. Move this route before the other one, or set continue: true there to notify both.',
+    '6:16: no alert can reach this route, because the route on line 5 matches all of its alerts first. Move this route before the other one, or set continue: true there to notify both.',
   ],
   ['a route after one with continue', `${base}  routes: [{continue: true}, {matchers: [a=b]}]\n`],
   [
     'a route after one with fewer matchers',
     `${base}  routes:\n  - matchers: [a=~"b|c"]\n  - matchers: [x=y, a=b]\n`,
-    '6:15: no alert can reach this route, because the route in line 5 matches all of its alerts first. Move this route before the other one, or set continue: true there to notify both.',
+    '6:15: no alert can reach this route, because the route on line 5 matches all of its alerts first. Move this route before the other one, or set continue: true there to notify both.',
   ],
   ['a route after one with more matchers', `${base}  routes: [{matchers: [a=b, x=y]}, {matchers: [a=b]}]\n`],
   [
     'a route that contradicts its parent',
     `${base}  routes: [{matchers: [a=b], routes: [{matchers: [a=c]}]}]\n`,
-    '4:50: no alert can reach this route, because the matchers of the label a contradict each other. An alert has to match {a="b",a="c"}, including the matchers of the parent routes.',
+    '4:50: no alert can reach this route, because the matchers for the label a contradict each other. An alert has to match {a="b",a="c"}, including the parent routes\' matchers.',
   ],
   [
     'a repeat interval that is too short',
     `${base}  repeat_interval: 1m\n  routes: [{matchers: [a=b]}]\n`,
-    '4:20: the repeat_interval 1m is shorter than the group_interval 5m. Notifications are repeated every group_interval. Shorten group_interval to repeat them sooner.',
+    '4:20: the repeat_interval 1m is shorter than the group_interval 5m. Reminders are sent every group_interval. Shorten group_interval to send them sooner.',
   ],
 ]
 
@@ -251,17 +251,17 @@ const rules: readonly Row[] = [
   [
     'a rule that requires an equal label with different values',
     `${base}inhibit_rules: [{source_matchers: [a=b], target_matchers: [a=~"c|d"], equal: [x, a]}]\n`,
-    '4:78: this rule inhibits nothing, because its source and its target never have the same a. Remove a from equal, or change the matchers of this label.',
+    '4:78: this rule inhibits nothing, because its source and target never have the same a. Remove a from equal, or change the matchers for this label.',
   ],
   [
     'a rule with contradictory matchers',
     `${base}inhibit_rules: [{source_matchers: [a=b, a=c], target_matchers: [a=d]}]\n`,
-    '4:35: this rule inhibits nothing, because the source matchers of the label a contradict each other. An alert has to match all of them. Use =~ with a|b for one of several values.',
+    '4:35: this rule inhibits nothing, because the source matchers for the label a contradict each other. An alert has to match all of them. To match one of several values, use =~ with a|b.',
   ],
   [
     'a rule with one kind of alerts',
     `${base}inhibit_rules: [{source_matchers: [a=b], target_matchers: [a=b]}]\n`,
-    '4:59: this rule inhibits nothing, because its source and its target are the same alerts. Alerts do not inhibit others of their kind. Use different matchers for source and target.',
+    '4:59: this rule inhibits nothing, because its source and target match the same alerts. Alerts that match both sides do not inhibit each other. Use different matchers for source and target.',
   ],
 ]
 
@@ -276,20 +276,20 @@ const templates: readonly Row[] = [
   [
     'a template that is not defined',
     inSlack(`'{{ template "team.title" . }}'`),
-    '7:25: this template fails: template "team.title" not defined. Define it with {{ define "team.title" }} in a file that templates refers to.',
+    '7:25: this template fails: template "team.title" not defined. Define it with {{ define "team.title" }} in a file listed under templates.',
   ],
   [
     'a template whose name is like that of a built-in file',
     inSlack(`'{{ template "email.html" . }}'`),
-    '7:25: this template fails: template "email.html" not defined. Define it with {{ define "email.html" }} in a file that templates refers to.',
+    '7:25: this template fails: template "email.html" not defined. Define it with {{ define "email.html" }} in a file listed under templates.',
   ],
   [
     'a template whose folder is missing',
     `${inSlack(`'{{ template "team.title" . }}'`)}templates: [own.tmpl, /nowhere/*.tmpl]\n`,
     expect.stringMatching(
-      /not defined. No file matches \/nowhere\/\*.tmpl in templates. Relative paths start at/,
+      /not defined. No file matches \/nowhere\/\*.tmpl in templates. Paths are relative to/,
     ) as string,
-    expect.stringContaining('there is no file that matches') as string,
+    expect.stringContaining('no file matches') as string,
   ],
   [
     'a misspelled default template',
@@ -299,7 +299,7 @@ const templates: readonly Row[] = [
   [
     'an unfinished action',
     inSlack('"{{ .Status"'),
-    '7:11: this template fails: unclosed action. The language is described at https://pkg.go.dev/text/template.',
+    '7:11: this template fails: unclosed action. The template language is documented at https://pkg.go.dev/text/template.',
   ],
   [
     'a misspelled function',
@@ -309,7 +309,7 @@ const templates: readonly Row[] = [
   [
     'a function of a bridge',
     inSlack('"{{ .Status | markdown }}"'),
-    '7:25: this template fails: function "markdown" not defined. It exists only in bridges such as prometheus-webhook-dingtalk. Write the markup of the service itself.',
+    '7:25: this template fails: function "markdown" not defined. It exists only in bridges such as prometheus-webhook-dingtalk. Use the service\'s own markup.',
   ],
   [
     'a function of Helm',
@@ -320,13 +320,13 @@ const templates: readonly Row[] = [
     'a function that exists nowhere',
     inSlack('"{{ frobnicate }}"'),
     expect.stringMatching(
-      /^7:15: this template fails: function "frobnicate" not defined\. The functions are: add, addDuration, and, append, .* urlquery\.$/,
+      /^7:15: this template fails: function "frobnicate" not defined\. Available functions: add, addDuration, and, append, .* urlquery\.$/,
     ) as string,
   ],
   [
     'a variable of alerting rules',
     inSlack('"{{ $labels.instance }}"'),
-    '7:15: this template fails: undefined variable "$labels". It exists only in alerting rules. Use it in an annotation of the rule, and the annotation here.',
+    '7:15: this template fails: undefined variable "$labels". It exists only in alerting rules. Use it in one of the rule\'s annotations, then use that annotation here.',
   ],
   [
     'labels outside of an alert',
@@ -336,7 +336,7 @@ const templates: readonly Row[] = [
   [
     'common labels inside of an alert',
     inSlack('"{{ range .Alerts }}{{ .CommonLabels.x }}{{ end }}"'),
-    `7:35: this template fails: can't evaluate field CommonLabels in type template.Alert. Inside of range, write $.CommonLabels.`,
+    `7:35: this template fails: can't evaluate field CommonLabels in type template.Alert. Inside range, write $.CommonLabels.`,
   ],
   [
     'a field in lower case',
@@ -348,7 +348,7 @@ const templates: readonly Row[] = [
     'a text that needs a firing alert',
     inSlack('"{{ (index .Alerts.Firing 0).Labels }}"', 'send_resolved: true'),
     expect.stringMatching(
-      /^7:11: this template fails when all alerts are resolved: .*index out of range\. Check first/,
+      /^7:11: this template fails when all alerts are resolved: .*index out of range\. First check/,
     ) as string,
   ],
   ['a text that needs a firing alert, and is sent only then', inSlack('"{{ (index .Alerts.Firing 0).Labels }}"')],
@@ -366,7 +366,7 @@ const templates: readonly Row[] = [
     'a label of a route',
     `${base}  labels: {team: "{{ .X }}"}\n`,
     expect.stringMatching(
-      /^4:23: this template fails: can't evaluate field X in type template.Data\. The fields are: /,
+      /^4:23: this template fails: can't evaluate field X in type template.Data\. Available fields: /,
     ) as string,
   ],
 ]
@@ -408,7 +408,7 @@ describe('on call', () => {
   }
   const gap = (time: string) => `3 routes take turns here, but none is active from ${time} (Europe/Zurich)`
   const heartbeat = (matcher: string) =>
-    `this route escalates the heartbeat {${matcher}} to "second-line", although it is meant to fire`
+    `this route escalates the heartbeat {${matcher}} to "second-line", although heartbeats are meant to fire`
   const twice = 'an alert that also matches a later route is escalated twice to the same receiver'
   const expecting = (matcher: string) => `heartbeats: [{name: h, matchers: [${matcher}], expect_every: 5m}]\n`
 
@@ -519,9 +519,9 @@ describe('mistakes that would show only at night', () => {
   })
 
   test.each([
-    ['hush', 'warning', 'exists beside the configuration'],
-    ['hushed/password', 'hint', 'exists beside the configuration'],
-    ['hush-hush', 'warning', 'is not beside the configuration'],
+    ['hush', 'warning', 'is next to the configuration'],
+    ['hushed/password', 'hint', 'is next to the configuration'],
+    ['hush-hush', 'warning', 'is not next to the configuration'],
   ])('the password file %s is not in the working directory', async (path, severity, place) => {
     mkdirSync(`${scratch.path}/hushed`, { recursive: true })
     for (const name of ['hush', 'hushed/password']) await scratch.write(name, 'secret')
@@ -535,7 +535,7 @@ describe('mistakes that would show only at night', () => {
 
   test("one's own template without the acknowledge link gets the line that mends it", async () => {
     const [hint = '', ...others] = await hintsOf(linked(inSlack("'{{ .CommonLabels.alertname }}'")))
-    expect([hint, others]).toEqual([expect.stringMatching(/^hint: .* have no link to acknowledge/), []])
+    expect([hint, others]).toEqual([expect.stringMatching(/^hint: .* have no acknowledgement link/), []])
     const line = hint.split('Add this to its text: ')[1]
     expect(await hintsOf(linked(inSlack(`'{{ .CommonLabels.alertname }} ${line}'`)))).toEqual([])
   })

@@ -71,8 +71,8 @@ export function* checkEscalatedHeartbeats(checked: CheckedConfig): Generator<Fin
     reported.add(route)
     yield {
       range: context.positionOf(written, 'escalate').range,
-      message: `this route escalates the heartbeat ${formatMatchers(matchers)} to "${route.escalate[0]?.receiver}", although it is meant to fire`,
-      hint: 'Give the heartbeat a route of its own before the others, with escalate: [] and without continue.',
+      message: `this route escalates the heartbeat ${formatMatchers(matchers)} to "${route.escalate[0]?.receiver}", although heartbeats are meant to fire`,
+      hint: 'Give the heartbeat its own route before the others, with escalate: [] and without continue.',
     }
   }
 }
@@ -88,7 +88,7 @@ export function* checkMembersAsSteps(checked: CheckedConfig): Generator<Finding>
       yield {
         range: checked.context.positionOf(step, 'receiver').range,
         message: `this step pages "${step.receiver}" even while an override replaces that member`,
-        hint: 'Let the step name a rota that has only this member.',
+        hint: 'Point the step at a rota with only this member.',
       }
 }
 

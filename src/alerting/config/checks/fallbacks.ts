@@ -14,7 +14,7 @@ export function* checkFallbacks({ decoded, complete, context }: CheckedConfig): 
     yield {
       range: context.positionOf(receiver, 'fallback').range,
       message: `the fallback "${fallback.name}" has no integrations`,
-      hint: `No one is notified while "${receiver.name}" fails. Add an integration to the fallback, or choose another receiver.`,
+      hint: `No one is notified while "${receiver.name}" is failing. Add an integration to the fallback, or choose another receiver.`,
     }
   }
 }

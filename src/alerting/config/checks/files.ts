@@ -41,7 +41,7 @@ async function isSkipped({ path }: FileReference, { isForStart }: CheckedConfig)
 
 async function describeUnreadable(file: FileReference, reason: string): Promise<Finding> {
   const hidden = file.isMasked
-    ? ' The value is hidden, because it may be the secret itself: begin a path with ./ or / to see it.'
+    ? ' The value is hidden, because it may be the secret itself: start the path with ./ or / to see it.'
     : ''
   return {
     range: file.range,
@@ -56,11 +56,11 @@ async function adviceFor(file: FileReference, reason: string): Promise<string> {
   const [start, folder] = await Promise.all(
     ['.', file.configFolder].map((path) => realpath(path).catch(() => 'deleted')),
   )
-  const rule = `This path starts at the working directory (${start}), as in Alertmanager.`
+  const rule = `This path is relative to the working directory (${start}), as in Alertmanager.`
   if (reason !== missing) return `${rule} Check its permissions.`
   return (await isBesideConfig(file))
-    ? `${rule} The file exists beside the configuration, so write an absolute path that begins with ${folder}.`
-    : `${rule} The file is not beside the configuration either.`
+    ? `${rule} The file is next to the configuration, so use an absolute path starting with ${folder}.`
+    : `${rule} The file is not next to the configuration either.`
 }
 
 async function isBesideConfig({ path, configFolder }: FileReference): Promise<boolean> {
@@ -96,8 +96,8 @@ export async function* checkTemplatePatterns(checked: CheckedConfig): AsyncGener
     if (!isForStart && (await glob(dirname(pattern))).length === 0) continue
     yield {
       range: context.positionOfItem(decoded, 'templates', index).range,
-      message: `there is no file that matches ${pattern}`,
-      hint: 'Relative paths start at the folder of the configuration file. There is no ** for subfolders.',
+      message: `no file matches ${pattern}`,
+      hint: 'Paths are relative to the folder containing the configuration file. ** for subfolders is not supported.',
     }
   }
 }

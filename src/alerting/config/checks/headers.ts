@@ -17,11 +17,11 @@ export function* checkCopies({ decoded, context }: CheckedConfig): Generator<Fin
       if (recipients === undefined || copies?.every((address) => recipients.includes(address))) continue
       yield {
         range: context.positionOfKey(email, 'headers').range,
-        message: `the header ${name} has an address that is not in to, and so gets no mail`,
+        message: `an address in the ${name} header is not in \`to\`, so it receives no email`,
         hint:
           name === 'Cc'
-            ? 'Add the address to to. A header only changes what the mail shows.'
-            : 'Add the address to to, and set the header To to the others. Remove Bcc, which all recipients can read.',
+            ? 'Add the address to `to`. A header only changes what the email shows.'
+            : 'Add the address to `to`, and list the others in the To header. Remove Bcc, which all recipients can read.',
       }
     }
   }
@@ -45,8 +45,8 @@ export function* checkHeaderTemplates({ config, context }: CheckedConfig): Gener
       if (!context.hasKey(header, 'values') || !header.values.some((value) => /\{\{.*\}\}/s.test(value))) continue
       yield {
         range: context.positionOfKey(header, 'values').range,
-        message: `the header ${name} is sent as it is written, because http_headers has no templates`,
-        hint: "Use a fixed text, or put the value into a webhook's url or body.",
+        message: `the ${name} header is sent as written, because http_headers does not support templates`,
+        hint: "Use a fixed value, or put the template in a webhook's url or body.",
       }
     }
   }

@@ -107,7 +107,7 @@ function checkPair(tls: TlsConfig, cert: Pem, key: Pem, report: Report): void {
   }
   try {
     if (new X509Certificate(first).checkPrivateKey(createPrivateKey(key.text))) return
-    report(tls, key.key, `${key.key} does not belong to ${cert.key}`, 'Use the private key of the certificate.')
+    report(tls, key.key, `${key.key} does not belong to ${cert.key}`, "Use the certificate's private key.")
   } catch {
     report(tls, key.key, `${key.key} contains no private key`, 'Use a private key in PEM format without a password.')
   }

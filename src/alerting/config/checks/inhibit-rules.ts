@@ -30,16 +30,16 @@ function whyIneffective(rule: InhibitRuleConfig): { key: string; message: string
     if (label === undefined) continue
     return {
       key: `${side}_matchers`,
-      message: `the ${side} matchers of the label ${label} contradict each other`,
-      hint: 'An alert has to match all of them. Use =~ with a|b for one of several values.',
+      message: `the ${side} matchers for the label ${label} contradict each other`,
+      hint: 'An alert has to match all of them. To match one of several values, use =~ with a|b.',
     }
   }
   const differing = equal.find((label) => haveNoCommonValue(label, rule))
   if (differing !== undefined) {
     return {
       key: 'equal',
-      message: `its source and its target never have the same ${differing}`,
-      hint: `Remove ${differing} from equal, or change the matchers of this label.`,
+      message: `its source and target never have the same ${differing}`,
+      hint: `Remove ${differing} from equal, or change the matchers for this label.`,
     }
   }
   // An alert that matches both the source and the target matchers is not inhibited by other alerts that match both. So
@@ -47,8 +47,8 @@ function whyIneffective(rule: InhibitRuleConfig): { key: string; message: string
   if (sourceMatchers.length > 0 && imply(sourceMatchers, targetMatchers) && imply(targetMatchers, sourceMatchers)) {
     return {
       key: 'target_matchers',
-      message: 'its source and its target are the same alerts',
-      hint: 'Alerts do not inhibit others of their kind. Use different matchers for source and target.',
+      message: 'its source and target match the same alerts',
+      hint: 'Alerts that match both sides do not inhibit each other. Use different matchers for source and target.',
     }
   }
   return undefined

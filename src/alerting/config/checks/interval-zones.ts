@@ -18,7 +18,7 @@ export function* checkIntervalZones({ config, decoded, context, now }: CheckedCo
     yield {
       range: context.positionOf(interval, 'times').range,
       message: `the time interval "${name}" is in UTC here, because global.time_zone applies only to messages`,
-      hint: `Add location: ${zone.name} to each of its entries, or location: UTC if you mean that.`,
+      hint: `Add location: ${zone.name} to each of its entries, or location: UTC if you meant UTC.`,
     }
   }
 }

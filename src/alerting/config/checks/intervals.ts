@@ -19,14 +19,14 @@ export function* checkTimeIntervals({ decoded, context, now }: CheckedConfig): G
         yield {
           range: context.positionOf(interval, 'months').range,
           message: `the time interval "${named.name}" has a month outside 1 to 12`,
-          hint: 'Such a month never matches, and Alertmanager 0.35 refuses it. January is 1, and December is 12.',
+          hint: 'Such a month never matches, and Alertmanager 0.35 rejects it. January is 1, and December is 12.',
         }
       }
       if (!isPast(interval, now)) continue
       yield {
         range: context.positionOf(interval, 'years').range,
         message: `this part of the time interval "${named.name}" is in the past`,
-        hint: 'It has no effect any more. Change its years, or remove it.',
+        hint: 'It no longer has any effect. Change its years, or remove it.',
       }
     }
   }
@@ -53,7 +53,7 @@ export function* checkRepeatIntervals(checked: CheckedConfig): Generator<Finding
       yield {
         range,
         message: `the repeat_interval ${formatDuration(repeatInterval)} is shorter than the group_interval ${formatDuration(groupInterval)}`,
-        hint: 'Notifications are repeated every group_interval. Shorten group_interval to repeat them sooner.',
+        hint: 'Reminders are sent every group_interval. Shorten group_interval to send them sooner.',
       }
     }
   }
@@ -69,8 +69,8 @@ export function* checkEqualIntervals(checked: CheckedConfig): Generator<Finding>
     const shorter = Math.floor((groupInterval * 5) / 6 / second) * second
     yield {
       range: checked.context.positionOf(written, key).range,
-      message: `the repeat_interval equals the group_interval, so notifications are repeated only every ${formatDuration(2 * groupInterval)}`,
-      hint: `It has not quite passed at the next flush. To repeat every ${formatDuration(groupInterval)}, make it a little shorter${shorter > 0 ? `, such as ${formatDuration(shorter)}` : ''}.`,
+      message: `the repeat_interval equals the group_interval, so reminders are sent only every ${formatDuration(2 * groupInterval)}`,
+      hint: `At the next flush, repeat_interval has not quite elapsed. For a reminder every ${formatDuration(groupInterval)}, make it a little shorter${shorter > 0 ? `, such as ${formatDuration(shorter)}` : ''}.`,
     }
   }
 }
@@ -88,8 +88,8 @@ export async function* checkMissedPeriods(checked: CheckedConfig): AsyncGenerato
     const key = route.activeTimeIntervals.length > 0 ? 'active_time_intervals' : 'mute_time_intervals'
     yield {
       range: checked.context.positionOf(written, key).range,
-      message: `this route is active for at most ${formatDuration(longest)} at a time, but its group_interval is ${formatDuration(route.groupInterval)}, so an alert that begins outside that time may never be sent`,
-      hint: 'Shorten group_interval, such as to 1h. To be reminded rarely, set a long repeat_interval instead.',
+      message: `this route is active for at most ${formatDuration(longest)} at a time, but its group_interval is ${formatDuration(route.groupInterval)}, so an alert that starts outside that time may never be sent`,
+      hint: 'Shorten group_interval, for example to 1h. For infrequent reminders, set a long repeat_interval instead.',
     }
   }
 }

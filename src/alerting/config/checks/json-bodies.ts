@@ -31,8 +31,8 @@ export function* checkJsonBodies(checked: CheckedConfig): Generator<Finding> {
     const type = key === 'body' && webhook.contentType === '' ? ', and set content_type: application/json' : ''
     yield {
       range: context.positionOf(webhook, key).range,
-      message: `this ${key} is not valid JSON if an alert has a quotation mark or a line break`,
-      hint: `Write a mapping, whose texts Tocsin escapes: body: ${mapping}. Or pass each text through toJson, without quotes around it${type}.`,
+      message: `this ${key} is not valid JSON if an alert contains a quotation mark or a line break`,
+      hint: `Use a mapping, so that Tocsin escapes the strings: body: ${mapping}. Or pass each string through toJson, without quotes around it${type}.`,
     }
   }
 }

@@ -14,11 +14,11 @@ export function* checkLabelNames(checked: CheckedConfig): Generator<Finding> {
   function* check(owner: object, key: 'equal' | 'group_by', names: readonly string[] = []): Generator<Finding> {
     const index = names.findIndex((name) => strayCharacters.test(name))
     if (index < 0) return
-    const effect = key === 'equal' ? 'one source inhibits all targets' : 'it separates no groups'
+    const effect = key === 'equal' ? 'one source inhibits all targets' : 'it has no effect on grouping'
     const meant = names.flatMap((name) => name.split(strayCharacters)).filter((name) => name !== '')
     yield {
       range: context.positionOfItem(owner, key, index).range,
-      message: `${key} reads ${JSON.stringify(names[index])} as the name of one label. If no alert has it, ${effect}`,
+      message: `${key} reads ${JSON.stringify(names[index])} as a single label name. If no alert has it, ${effect}`,
       hint: `Did you mean ${key}: [${meant.join(', ')}]?`,
     }
   }

@@ -19,13 +19,13 @@ function findSlip(matcher: Matcher): Omit<Finding, 'range'> | undefined {
   const { type, name, value } = matcher
   if (/^[“„‘].*[”“’]$/.test(value)) {
     return {
-      message: `in the matcher ${matcher}, the curly quotes are a part of the value`,
+      message: `in the matcher ${matcher}, the curly quotes are part of the value`,
       hint: `Write ${name}${type}${JSON.stringify(value.slice(1, -1))}, with straight quotes.`,
     }
   }
   if (/^[“„‘]/.test(name)) {
     return {
-      message: `in the matcher ${matcher}, a curly quote is a part of the label's name`,
+      message: `in the matcher ${matcher}, a curly quote is part of the label name`,
       hint: 'Remove the curly quotes, or use straight ones.',
     }
   }
@@ -36,7 +36,7 @@ function findSlip(matcher: Matcher): Omit<Finding, 'range'> | undefined {
   const meant = tryMatcher(type === '=' ? '=~' : '!~', name, pattern)
   return (
     meant && {
-      message: `the matcher ${matcher} compares with exactly this text`,
+      message: `the matcher ${matcher} treats its value as literal text`,
       hint: `For a pattern, write ${meant}.`,
     }
   )

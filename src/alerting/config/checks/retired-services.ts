@@ -10,20 +10,20 @@ const retired: readonly (Omit<Finding, 'range'> & { readonly hosts: RegExp })[] 
   {
     // https://devblogs.microsoft.com/microsoft365dev/retirement-of-office-365-connectors-within-microsoft-teams/
     hosts: /(?:\.webhook\.office|^outlook\.office|^outlook\.office365)\.com$/,
-    message: 'Microsoft has retired the Office 365 connectors of Teams',
-    hint: 'Create a workflow "When a Teams webhook request is received", and use its URL in msteamsv2_configs.',
+    message: 'Microsoft has retired Office 365 connectors in Teams',
+    hint: 'Create a "When a Teams webhook request is received" workflow, and use its URL in msteamsv2_configs.',
   },
   {
     // https://learn.microsoft.com/troubleshoot/power-platform/power-automate/flow-run-issues/triggers-troubleshoot
     hosts: /\.logic\.azure\.com$/,
-    message: 'the URLs of Teams workflows and Power Automate on logic.azure.com ended on 2025-11-30',
-    hint: 'Copy the URL from the trigger of the workflow again; it is on api.powerplatform.com now. An Azure Logic App needs no change.',
+    message: 'Teams workflow and Power Automate URLs on logic.azure.com were retired on 2025-11-30',
+    hint: 'Copy the URL from the workflow trigger again; it is now on api.powerplatform.com. An Azure Logic App needs no change.',
   },
   {
     // https://support.atlassian.com/opsgenie/docs/what-happens-when-opsgenie-is-turned-off/
     hosts: /^api(?:\.eu)?\.opsgenie\.com$/,
-    message: 'Opsgenie ends on 2027-04-05',
-    hint: 'Move to Jira Service Management, and set api_url: https://api.atlassian.com/jsm/ops/integration/ with the key of its integration.',
+    message: 'Opsgenie shuts down on 2027-04-05',
+    hint: 'Move to Jira Service Management, and set api_url: https://api.atlassian.com/jsm/ops/integration/ with its integration key.',
   },
 ]
 

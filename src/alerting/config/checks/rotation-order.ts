@@ -17,7 +17,7 @@ export function* checkRotationOrder({ decoded, context }: CheckedConfig): Genera
       yield {
         range: context.positionOf(rotation, 'from').range,
         message: 'this rotation begins before the one above it, and ends when that one begins',
-        hint: 'Check its date, or list the rotations in their order.',
+        hint: 'Check its date, or list the rotations in date order.',
       }
     }
   }

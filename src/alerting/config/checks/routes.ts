@@ -48,8 +48,8 @@ function whyUnreachable(
   if (label !== undefined) {
     const ofLabel = matchers.filter(({ name }) => name === label)
     return {
-      message: `no alert can reach this route, because the matchers of the label ${label} contradict each other`,
-      hint: `An alert has to match ${formatMatchers(ofLabel)}, including the matchers of the parent routes.`,
+      message: `no alert can reach this route, because the matchers for the label ${label} contradict each other`,
+      hint: `An alert has to match ${formatMatchers(ofLabel)}, including the parent routes' matchers.`,
     }
   }
   const isImplied = impliedBy(matchers)
@@ -59,7 +59,7 @@ function whyUnreachable(
   const position = first === undefined ? index : parent.routes.indexOf(first)
   if (position >= index) return undefined
   return {
-    message: `no alert can reach this route, because the route in line ${lineOfSibling(position)} matches all of its alerts first`,
+    message: `no alert can reach this route, because the route on line ${lineOfSibling(position)} matches all of its alerts first`,
     hint: 'Move this route before the other one, or set continue: true there to notify both.',
   }
 }

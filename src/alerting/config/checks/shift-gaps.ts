@@ -45,8 +45,8 @@ export function* checkIgnoredIntervals(checked: CheckedConfig): Generator<Findin
     const key = route.activeTimeIntervals.length > 0 ? 'active_time_intervals' : 'mute_time_intervals'
     yield {
       range: checked.context.positionOf(written, key).range,
-      message: `the child routes do not inherit these ${key}, and notify outside of them too`,
-      hint: 'Repeat them on each child route that should keep to them.',
+      message: `the child routes do not inherit these ${key}, and notify regardless of them`,
+      hint: 'Repeat them on each child route that should follow them.',
     }
   }
 }
@@ -69,7 +69,7 @@ async function* findGaps(checked: CheckedConfig, sets: readonly (readonly Route[
     yield {
       range: checked.context.positionOf(first.written).range,
       message: `${who} active from ${format(gap.start)} ${end} (${zone.name})`,
-      hint: 'Extend a time interval. If no one should be notified then, give that time a route to a receiver without integrations.',
+      hint: 'Extend a time interval. If no one should be notified during the gap, cover it with a route to a receiver without integrations.',
     }
   }
 }

@@ -65,7 +65,7 @@ export async function* checkUrlTemplates({ context, config, now }: CheckedConfig
     if (reason)
       yield {
         range,
-        message: `the template of this URL fails: ${reason}`,
+        message: `this URL's template fails: ${reason}`,
         hint: templateHint(reason, config.templateSet),
       }
   }

@@ -73,7 +73,7 @@ export function* checkUnusableHeaders({ config, context }: CheckedConfig): Gener
       yield {
         range: context.positionOfKey(place, key).range,
         message: `every request fails, because ${cause}`,
-        hint: `To mend that, ${advice}.`,
+        hint: `To fix this, ${advice}.`,
       }
     }
   }
@@ -103,10 +103,10 @@ function recipientsProblem(text: string): Problem | undefined {
   const withCommas = [/\s*[;\n]\s*/, /[;\s]+/].map((separator) => text.split(separator).filter(Boolean).join(', '))
   const mended = withCommas.find(countAddresses)
   return {
-    message: 'every mail fails, because this is not a list of addresses',
+    message: 'every email fails, because this is not a list of addresses',
     hint: mended
       ? `Separate the addresses with commas: ${mended}`
-      : 'Write it like a@example.org, Name <b@example.org>.',
+      : 'Use the format a@example.org, Name <b@example.org>.',
   }
 }
 
@@ -115,7 +115,7 @@ function senderProblem(text: string): Problem | undefined {
   if (count === 1) return undefined
   const name = text.includes('@') ? 'Name' : text.trim().replace(/["\\]/g, '')
   return {
-    message: `every mail fails, because the sender is ${count ? 'more than one address' : 'not an address'}`,
+    message: `every email fails, because the sender is ${count ? 'more than one address' : 'not an address'}`,
     hint: `Write one address, such as '"${name}" <alerts@example.org>'.`,
   }
 }
@@ -124,7 +124,7 @@ function portProblem(port: string): Problem | undefined {
   // What follows a colon may be a password, so the message does not quote it.
   if (failureOf(() => portNumber(port)) === undefined) return undefined
   return {
-    message: 'every mail fails, because this address does not end with a port',
+    message: 'every email fails, because this address does not end with a port',
     hint: 'Write host:port, such as mail.example.org:587.',
   }
 }
@@ -137,7 +137,7 @@ function severityProblem(text: string, entry: object): Problem | undefined {
   const isOlderApi = ['serviceKey', 'serviceKeyFile'].some((key) => Reflect.get(entry, key))
   if (isOlderApi || /^(?:critical|error|warning|info)$/i.test(text)) return undefined
   return {
-    message: 'PagerDuty does not know this severity, so Tocsin has to replace it in every event',
+    message: 'PagerDuty does not recognize this severity, so Tocsin has to replace it in every event',
     hint: 'Write critical, error, warning or info.',
   }
 }

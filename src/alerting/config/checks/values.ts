@@ -21,7 +21,7 @@ export function* checkChannels({ config }: CheckedConfig): Generator<Finding> {
     const start = index + line.indexOf(name)
     yield {
       range: { start, end: start + name.length },
-      message: 'this channel is a comment, because it has no quotes',
+      message: 'this channel is read as a comment, because it is not quoted',
       hint: `Write channel: '${name}'.`,
     }
   }

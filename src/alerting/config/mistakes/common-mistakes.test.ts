@@ -50,7 +50,7 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'a variable of Jinja',
       global('slack_api_url: {{ slack_url }}'),
-      '2:18: this file is a template that was not rendered. Check the file that Helm, Ansible or another program makes of it instead.',
+      '2:18: this file is a template that was not rendered. Check the file that Helm, Ansible or another program generates from it instead.',
     ],
     [
       'an expression of ERB',
@@ -65,39 +65,39 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'a function of consul-template',
       global('slack_api_url: {{ key "slack/url" }}'),
-      '2:18: this file is a template that was not rendered. Check the file that Helm, Ansible or another program makes of it instead.',
+      '2:18: this file is a template that was not rendered. Check the file that Helm, Ansible or another program generates from it instead.',
     ],
   ],
   'files that are not a configuration': [
     [
       'a Secret',
       'apiVersion: v1\nkind: Secret\nmetadata:\n  name: alertmanager-main\nstringData:\n  alertmanager.yaml: |\n    route: {receiver: a}\n',
-      `6:3: this is a Kubernetes Secret, which contains a configuration. Put the text of alertmanager.yaml into a file of its own: kubectl get secret alertmanager-main -o jsonpath='{.data.alertmanager\\.yaml}' | base64 -d`,
+      `6:3: this is a Kubernetes Secret, which contains a configuration. Put the contents of alertmanager.yaml in a separate file: kubectl get secret alertmanager-main -o jsonpath='{.data.alertmanager\\.yaml}' | base64 -d`,
     ],
     [
       'a ConfigMap',
       'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  namespace: monitoring\n  name: am\ndata:\n  config.yml: |-\n    route: {receiver: a}\n',
-      `7:3: this is a Kubernetes ConfigMap, which contains a configuration. Put the text of config.yml into a file of its own: kubectl get configmap am -o jsonpath='{.data.config\\.yml}'`,
+      `7:3: this is a Kubernetes ConfigMap, which contains a configuration. Put the contents of config.yml in a separate file: kubectl get configmap am -o jsonpath='{.data.config\\.yml}'`,
     ],
     [
       'an AlertmanagerConfig',
       'apiVersion: monitoring.coreos.com/v1alpha1\nkind: AlertmanagerConfig\nmetadata: {name: a}\nspec:\n  route: {receiver: a}\n',
-      '2:1: this is an AlertmanagerConfig, which only the Prometheus Operator reads. Check the configuration that the Operator makes of it. It is in the Secret alertmanager-NAME-generated.',
+      '2:1: this is an AlertmanagerConfig, which only the Prometheus Operator reads. Check the configuration that the Operator generates from it. It is in the Secret alertmanager-NAME-generated.',
     ],
     [
       'a PrometheusRule',
       'apiVersion: monitoring.coreos.com/v1\nkind: PrometheusRule\nmetadata: {name: a}\nspec: {groups: []}\n',
-      '2:1: this is a Kubernetes PrometheusRule. Kubernetes reads it. Tocsin has a file of its own, with a route and receivers.',
+      '2:1: this is a Kubernetes PrometheusRule. This file is for Kubernetes. Tocsin needs its own file, with a route and receivers.',
     ],
     [
       'the configuration of Prometheus',
       'global:\n  scrape_interval: 15s\nalerting: {}\nscrape_configs: []\n',
-      '4:1: this is the configuration of Prometheus. Prometheus reads it. Tocsin has a file of its own, with a route and receivers.',
+      '4:1: this is the configuration of Prometheus. This file is for Prometheus. Tocsin needs its own file, with a route and receivers.',
     ],
     [
       'alerting rules',
       'groups:\n- name: a\n  rules: []\n',
-      '1:1: this is a file of alerting rules. Prometheus reads it: add it to rule_files in prometheus.yml. Tocsin has a file of its own, with a route and receivers.',
+      '1:1: this is a file of alerting rules. This file is for Prometheus: add it to rule_files in prometheus.yml. Tocsin needs its own file, with a route and receivers.',
     ],
     [
       'a web configuration',
@@ -107,22 +107,22 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'a configuration of Mimir',
       'template_files: {}\nalertmanager_config: |\n  route: {receiver: a}\n',
-      '2:1: this is a configuration for Mimir or Cortex, which contains one for Tocsin. Put the text below alertmanager_config into a file of its own.',
+      '2:1: this is a configuration for Mimir or Cortex, which contains one for Tocsin. Put the contents of alertmanager_config in a separate file.',
     ],
     [
       'the values of a chart',
       'alertmanager:\n  config:\n    route: {receiver: a}\n',
-      '1:1: these are the values of a Helm chart. Put the section alertmanager.config into a file of its own.',
+      '1:1: these are the values of a Helm chart. Put the alertmanager.config section in a separate file.',
     ],
     [
       'a provisioning file of Grafana',
       'apiVersion: 1\ncontactPoints: []\n',
-      '2:1: this is a provisioning file of Grafana. Grafana reads it. Tocsin has a file of its own, with a route and receivers.',
+      '2:1: this is a provisioning file of Grafana. This file is for Grafana. Tocsin needs its own file, with a route and receivers.',
     ],
     [
       'a Docker Compose file',
       'services:\n  tocsin: {image: tocsin}\n',
-      '1:1: this is a Docker Compose file. Docker Compose reads it. Tocsin has a file of its own, with a route and receivers.',
+      '1:1: this is a Docker Compose file. This file is for Docker Compose. Tocsin needs its own file, with a route and receivers.',
     ],
     ['an empty file', '', '1:1: the file is empty. Add at least a route and a receiver.'],
     [
@@ -152,7 +152,7 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'a template over several lines',
       slack('text: {{ range .Alerts }}\n      {{ .Annotations.summary }}\n      {{ end }}'),
-      '6:11: this template has no quotes, so YAML reads its braces as a mapping. Write text: | here, and the template in the lines below it.',
+      '6:11: this template has no quotes, so YAML reads its braces as a mapping. Write text: | here, and put the template on the lines below.',
     ],
     [
       'a template in a secret',
@@ -175,27 +175,27 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'in braces',
       global('slack_api_url: ${SLACK_URL}'),
-      '2:18: environment variables, such as SLACK_URL, are not expanded. Start with --config.expand-env. Or put the value into a file, and use the key that ends in _file.',
+      '2:18: environment variables, such as SLACK_URL, are not expanded. Start with --config.expand-env. Or put the value in a file, and use the key ending in _file.',
     ],
     [
       'with a default',
       global('slack_api_url: ${SLACK_URL:-http://x.example/hunter2}'),
-      '2:18: environment variables, such as SLACK_URL, are not expanded. Start with --config.expand-env. Or put the value into a file, and use the key that ends in _file.',
+      '2:18: environment variables, such as SLACK_URL, are not expanded. Start with --config.expand-env. Or put the value in a file, and use the key ending in _file.',
     ],
     [
       'without braces',
       webhook('url: $HOOK'),
-      '5:10: environment variables, such as HOOK, are not expanded. Write ${HOOK}, and start with --config.expand-env. Or put the value into a file, and use the key that ends in _file.',
+      '5:10: environment variables, such as HOOK, are not expanded. Write ${HOOK}, and start with --config.expand-env. Or put the value in a file, and use the key ending in _file.',
     ],
     [
       'of Kubernetes',
       webhook('url: $(HOOK)'),
-      '5:10: environment variables, such as HOOK, are not expanded. Write ${HOOK}, and start with --config.expand-env. Or put the value into a file, and use the key that ends in _file.',
+      '5:10: environment variables, such as HOOK, are not expanded. Write ${HOOK}, and start with --config.expand-env. Or put the value in a file, and use the key ending in _file.',
     ],
     [
       'in several values, beside another mistake',
       `${base}  telegram_configs:\n  - chat_id: \${CHAT}\n    bot_token: \${TOKEN}\n    mesage: x\n  webhook_configs:\n  - url: "\${HOOK}"\n`,
-      '5:14: environment variables, such as CHAT, are not expanded. Start with --config.expand-env. Or put the value into a file, and use the key that ends in _file.',
+      '5:14: environment variables, such as CHAT, are not expanded. Start with --config.expand-env. Or put the value in a file, and use the key ending in _file.',
       '7:5: unknown key "mesage" in a telegram integration. Did you mean "message"?',
     ],
   ],
@@ -218,7 +218,7 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'a subject',
       `global: {smtp_smarthost: "localhost:25", smtp_from: a@example.org}\n${base}  email_configs: [{to: b@example.org, subject: x, body: y}]\n`,
-      '5:39: unknown key "subject" in an email. Write it as a header: headers: {Subject: …}.',
+      '5:39: unknown key "subject" in an email. Set it as a header: headers: {Subject: …}.',
       '5:51: unknown key "body" in an email. Use html, or text for plain text.',
     ],
     [
@@ -244,7 +244,7 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'a key of an integration in a receiver',
       receiver('webhook_url: http://x.example'),
-      '4:3: unknown key "webhook_url" in a receiver. It belongs in an entry of an integration, such as slack_configs or webhook_configs. Check the indentation.',
+      '4:3: unknown key "webhook_url" in a receiver. It belongs in an integration entry, such as one in slack_configs or webhook_configs. Check the indentation.',
     ],
     [
       'a no-break space after a colon',
@@ -260,7 +260,7 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'a service without an integration',
       receiver('googlechat_configs: [{url: http://x.example}]'),
-      '4:3: unknown key "googlechat_configs" in a receiver. Use webhook_configs, which needs no bridge for this service: copy config/examples/google-chat.yml of Tocsin.',
+      '4:3: unknown key "googlechat_configs" in a receiver. Use webhook_configs, which needs no bridge for this service: copy Tocsin\'s config/examples/google-chat.yml.',
     ],
     [
       'the URL of a Slack webhook',
@@ -270,17 +270,17 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'the headers of a webhook',
       webhook('url: http://x.example\n    headers: {X-Key: x}'),
-      '6:5: unknown key "headers" in a webhook. Use http_headers below http_config: http_config: {http_headers: {X-Name: {values: [value]}}}.',
+      '6:5: unknown key "headers" in a webhook. Use http_headers under http_config: http_config: {http_headers: {X-Name: {values: [value]}}}.',
     ],
     [
       'a password in a webhook',
       webhook('url: http://x.example\n    basic_auth: {username: u}'),
-      '6:5: unknown key "basic_auth" in a webhook. Write it below http_config: http_config: {basic_auth: …}.',
+      '6:5: unknown key "basic_auth" in a webhook. Put it under http_config: http_config: {basic_auth: …}.',
     ],
     [
       'TLS options in http_config',
       webhook('url: http://x.example\n    http_config: {insecure_skip_verify: true}'),
-      '6:19: unknown key "insecure_skip_verify" in http_config. Write it below tls_config: tls_config: {insecure_skip_verify: true}.',
+      '6:19: unknown key "insecure_skip_verify" in http_config. Put it under tls_config: tls_config: {insecure_skip_verify: true}.',
     ],
     [
       'a label in a route',
@@ -290,7 +290,7 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'the external URL',
       global('external_url: http://x.example'),
-      '2:3: unknown key "external_url" in global. Use the flag --web.external-url.',
+      '2:3: unknown key "external_url" in global. Use the --web.external-url flag.',
     ],
     [
       'keys of mails and chats in a webhook',
@@ -398,12 +398,12 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'an invalid regular expression',
       root(`routes: [{matchers: ['a=~"*x"']}]`),
-      '4:24: error parsing regexp: missing argument to repetition operator: `*`. Write .* for any text. The syntax is that of RE2, which has no lookaround and no back references.',
+      '4:24: error parsing regexp: missing argument to repetition operator: `*`. Use .* to match any text. The syntax is RE2, which does not support lookaround or backreferences.',
     ],
     [
       'a lookahead',
       root(`routes: [{matchers: ['a=~"(?!x).*"']}]`),
-      '4:24: error parsing regexp: invalid or unsupported Perl syntax: `(?!`. Write .* for any text. The syntax is that of RE2, which has no lookaround and no back references.',
+      '4:24: error parsing regexp: invalid or unsupported Perl syntax: `(?!`. Use .* to match any text. The syntax is RE2, which does not support lookaround or backreferences.',
     ],
     [
       'a list of values',
@@ -430,12 +430,12 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'an hour with one digit',
       interval('times: [{start_time: "9:00", end_time: "17:00"}]'),
-      `7:26: couldn't parse timestamp 9:00, invalid format. Use HH:MM with 24 hours, and the earlier time first, such as 09:00 and 17:00.`,
+      `7:26: couldn't parse timestamp 9:00, invalid format. Use 24-hour HH:MM, with the earlier time first, such as 09:00 and 17:00.`,
     ],
     [
       'a list of days as a text',
       interval('weekdays: monday:friday'),
-      '7:15: expected a list, found a single value. Put it in brackets, such as [a, b]. Or write each item on a line of its own that begins with a dash.',
+      '7:15: expected a list, found a single value. Put it in brackets, such as [a, b]. Or put each item on its own line, starting with a dash.',
     ],
     [
       'an abbreviated day',
@@ -472,7 +472,7 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'no blank after a colon',
       'route:\n  receiver:a\nreceivers: [{name: a}]\n',
-      '2:3: expected a mapping, found a single value. Write a blank after the colon: `key: value`.',
+      '2:3: expected a mapping, found a single value. Add a space after the colon: `key: value`.',
     ],
     [
       'a tab',
@@ -487,7 +487,7 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'wrong indentation',
       'route:\n  receiver: a\n   group_by: [a]\nreceivers: [{name: a}]\n',
-      '3:4: YAML: this line is indented too much, because the key above it has a value already. Indent it like the keys above it.',
+      '3:4: YAML: this line is indented too much, because the key above it has a value already. Align it with the keys above it.',
     ],
     [
       'a missing quote',
@@ -497,7 +497,7 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'a missing dash',
       'route: {receiver: a}\nreceivers:\n  name: a\n',
-      '3:3: expected a list, found a mapping. Begin each item of the list with a dash and a blank.',
+      '3:3: expected a list, found a mapping. Start each list item with a dash and a space.',
     ],
     [
       'a key twice',
@@ -512,7 +512,7 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'a value that begins with *',
       root('routes: [{match_re: {a: *x}}]'),
-      '4:27: unknown anchor. Put the value in quotes if it begins with a star. Otherwise, define the anchor above this line.',
+      '4:27: unknown anchor. Put the value in quotes if it starts with an asterisk. Otherwise, define the anchor above this line.',
     ],
     [
       'a text with a colon',
@@ -522,7 +522,7 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'a text for a list',
       root('group_by: alertname'),
-      '4:13: expected a list, found a single value. Put it in brackets, such as [a, b]. Or write each item on a line of its own that begins with a dash.',
+      '4:13: expected a list, found a single value. Put it in brackets, such as [a, b]. Or put each item on its own line, starting with a dash.',
     ],
     [
       'a bracket that is not closed',

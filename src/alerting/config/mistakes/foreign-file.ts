@@ -15,12 +15,12 @@ const kinds: readonly Kind[] = [
   {
     key: /^(?:scrape_configs|rule_files|scrape_config_files|remote_write)$/,
     message: 'this is the configuration of Prometheus',
-    hint: 'Prometheus reads it. Tocsin has a file of its own, with a route and receivers.',
+    hint: 'This file is for Prometheus. Tocsin needs its own file, with a route and receivers.',
   },
   {
     key: /^groups$/,
     message: 'this is a file of alerting rules',
-    hint: 'Prometheus reads it: add it to rule_files in prometheus.yml. Tocsin has a file of its own, with a route and receivers.',
+    hint: 'This file is for Prometheus: add it to rule_files in prometheus.yml. Tocsin needs its own file, with a route and receivers.',
   },
   {
     key: /^tls_client_config$/,
@@ -35,22 +35,22 @@ const kinds: readonly Kind[] = [
   {
     key: /^alertmanager_config$/,
     message: 'this is a configuration for Mimir or Cortex, which contains one for Tocsin',
-    hint: 'Put the text below alertmanager_config into a file of its own.',
+    hint: 'Put the contents of alertmanager_config in a separate file.',
   },
   {
     key: /^(?:contactPoints|policies|muteTimes)$/,
     message: 'this is a provisioning file of Grafana',
-    hint: 'Grafana reads it. Tocsin has a file of its own, with a route and receivers.',
+    hint: 'This file is for Grafana. Tocsin needs its own file, with a route and receivers.',
   },
   {
     key: /^alertmanager$/,
     message: 'these are the values of a Helm chart',
-    hint: 'Put the section alertmanager.config into a file of its own.',
+    hint: 'Put the alertmanager.config section in a separate file.',
   },
   {
     key: /^services$/,
     message: 'this is a Docker Compose file',
-    hint: 'Docker Compose reads it. Tocsin has a file of its own, with a route and receivers.',
+    hint: 'This file is for Docker Compose. Tocsin needs its own file, with a route and receivers.',
   },
 ]
 
@@ -86,7 +86,7 @@ function describeKubernetesObject(text: string, start: number): Finding {
     return {
       range,
       message: 'this is an AlertmanagerConfig, which only the Prometheus Operator reads',
-      hint: 'Check the configuration that the Operator makes of it. It is in the Secret alertmanager-NAME-generated.',
+      hint: 'Check the configuration that the Operator generates from it. It is in the Secret alertmanager-NAME-generated.',
     }
   }
   const entry = /^ +["']?([\w.-]+\.ya?ml)["']?:/m.exec(text)
@@ -94,7 +94,7 @@ function describeKubernetesObject(text: string, start: number): Finding {
     return {
       range,
       message: `this is a Kubernetes ${kind}`,
-      hint: 'Kubernetes reads it. Tocsin has a file of its own, with a route and receivers.',
+      hint: 'This file is for Kubernetes. Tocsin needs its own file, with a route and receivers.',
     }
   }
   const key = entry[1] ?? ''
@@ -102,6 +102,6 @@ function describeKubernetesObject(text: string, start: number): Finding {
   return {
     range: { start: entry.index + entry[0].indexOf(key), end: entry.index + entry[0].indexOf(key) + key.length },
     message: `this is a Kubernetes ${kind}, which contains a configuration`,
-    hint: `Put the text of ${key} into a file of its own: ${command}${kind === 'Secret' ? ' | base64 -d' : ''}`,
+    hint: `Put the contents of ${key} in a separate file: ${command}${kind === 'Secret' ? ' | base64 -d' : ''}`,
   }
 }

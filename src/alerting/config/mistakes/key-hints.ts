@@ -9,36 +9,36 @@ import { configFile } from '../schema/config-schema.ts'
 const noHipchat = 'HipChat was shut down in 2019. Remove it.'
 const useBridge = 'There is no integration for this service. Use webhook_configs with a bridge that forwards to it.'
 const copyExample = (name: string): string =>
-  `Use webhook_configs, which needs no bridge for this service: copy config/examples/${name}.yml of Tocsin.`
-const inHttpConfig = (key: string): string => `Write it below http_config: http_config: {${key}: …}.`
-const emailHeaders = 'Write it as a header: headers: {Subject: …}.'
+  `Use webhook_configs, which needs no bridge for this service: copy Tocsin's config/examples/${name}.yml.`
+const inHttpConfig = (key: string): string => `Put it under http_config: http_config: {${key}: …}.`
+const emailHeaders = 'Set it as a header: headers: {Subject: …}.'
 
 /** The hints for unknown keys, by the name of the object in which people write them. */
 const hints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'the configuration': {
     alerting: 'This is a section of prometheus.yml.',
-    external_url: 'Use the flag --web.external-url.',
-    silences: 'Silences are created on the web page, with amtool or over the API.',
+    external_url: 'Use the --web.external-url flag.',
+    silences: 'Create silences in the web UI, with amtool or through the API.',
   },
   'a part': {
     include: 'A part cannot include files. Add them to include in the main file.',
     global: 'Only the main file has this section.',
-    route: 'Use routes, with a list of routes. They become children of the root route of the main file.',
+    route: "Use routes, with a list of routes. They become children of the main file's root route.",
     mute_time_intervals: 'Use time_intervals.',
   },
   global: {
     hipchat_api_url: noHipchat,
     hipchat_url: noHipchat,
     hipchat_auth_token: noHipchat,
-    external_url: 'Use the flag --web.external-url.',
+    external_url: 'Use the --web.external-url flag.',
     opsgenie_api_host: 'Use opsgenie_api_url.',
-    scrape_interval: 'This is a key of prometheus.yml.',
-    evaluation_interval: 'This is a key of prometheus.yml.',
+    scrape_interval: 'This key belongs in prometheus.yml.',
+    evaluation_interval: 'This key belongs in prometheus.yml.',
     slack_webhook_url: 'Use slack_api_url.',
     smtp_host: 'Use smtp_smarthost, with the port: smtp_smarthost: mail.example.org:587.',
-    smtp_port: 'Write it as a part of smtp_smarthost: smtp_smarthost: mail.example.org:587.',
-    tls_config: 'For mail, use smtp_tls_config. For other integrations, write it below http_config.',
-    smtp_to: 'Write the recipients as to in email_configs.',
+    smtp_port: 'Include it in smtp_smarthost: smtp_smarthost: mail.example.org:587.',
+    tls_config: 'For email, use smtp_tls_config. For other integrations, put it under http_config.',
+    smtp_to: 'List the recipients under `to` in email_configs.',
   },
   'a receiver': {
     hipchat_configs: noHipchat,
@@ -57,8 +57,8 @@ const hints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   'a route': {
     severity: 'Write a matcher: matchers: [severity="critical"].',
-    match_regex: 'Use matchers, with the operator =~.',
-    inhibit_rules: 'Inhibition rules are a section of their own, at the top level.',
+    match_regex: 'Use matchers with the =~ operator.',
+    inhibit_rules: 'Inhibition rules have their own top-level section.',
   },
   'an inhibition rule': {
     equals: 'Use equal.',
@@ -67,9 +67,9 @@ const hints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   'an email': {
     subject: emailHeaders,
-    cc: 'Add the address to `to`, and write it as a header: headers: {Cc: …}.',
-    bcc: 'Add the address to `to`, and write the other recipients as a header: headers: {To: …}.',
-    reply_to: 'Write it as a header: headers: {Reply-To: …}.',
+    cc: 'Add the address to `to`, and set it as a header: headers: {Cc: …}.',
+    bcc: 'Add the address to `to`, and list the other recipients in a header: headers: {To: …}.',
+    reply_to: 'Set it as a header: headers: {Reply-To: …}.',
     body: 'Use html, or text for plain text.',
     template: 'Use html, or text for plain text.',
     smtp_smarthost: 'Use smarthost.',
@@ -86,12 +86,12 @@ const hints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     icon: 'Use icon_emoji or icon_url.',
     token: 'Use app_token.',
     blocks: 'Blocks are not supported. Use title, text and fields.',
-    attachments: 'There is one attachment, which title, text and fields describe.',
+    attachments: 'Each message has one attachment, defined by title, text and fields.',
   },
   'a webhook': {
     webhook_url: 'Use url.',
     api_url: 'Use url.',
-    headers: 'Use http_headers below http_config: http_config: {http_headers: {X-Name: {values: [value]}}}.',
+    headers: 'Use http_headers under http_config: http_config: {http_headers: {X-Name: {values: [value]}}}.',
     method: 'Webhooks are always sent with POST.',
     body: 'Use payload.',
     title: 'Use payload, which replaces the whole body.',
@@ -103,7 +103,7 @@ const hints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'an opsgenie integration': {
     teams: 'Use responders: responders: [{type: team, name: …}].',
     recipients: 'Use responders: responders: [{type: user, username: …}].',
-    alias: 'It is always made from the labels of the group.',
+    alias: "It is always derived from the group's labels.",
   },
   'a pagerduty integration': {
     integration_key: 'Use routing_key for the Events API v2, or service_key for a "Prometheus" integration.',
@@ -120,13 +120,13 @@ const hints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'an msteamsv2 integration': { url: 'Use webhook_url.', api_url: 'Use webhook_url.' },
   'a pushover integration': { user: 'Use user_key.', api_token: 'Use token.' },
   http_config: {
-    insecure_skip_verify: 'Write it below tls_config: tls_config: {insecure_skip_verify: true}.',
-    ca_file: 'Write it below tls_config: tls_config: {ca_file: …}.',
+    insecure_skip_verify: 'Put it under tls_config: tls_config: {insecure_skip_verify: true}.',
+    ca_file: 'Put it under tls_config: tls_config: {ca_file: …}.',
     headers: 'Use http_headers: http_headers: {X-Name: {values: [value]}}.',
-    username: 'Write it below basic_auth: basic_auth: {username: …, password_file: …}.',
-    password: 'Write it below basic_auth: basic_auth: {username: …, password_file: …}.',
+    username: 'Put it under basic_auth: basic_auth: {username: …, password_file: …}.',
+    password: 'Put it under basic_auth: basic_auth: {username: …, password_file: …}.',
   },
-  'a time interval': { start_time: 'Write it below times: times: [{start_time: …, end_time: …}].' },
+  'a time interval': { start_time: 'Put it under times: times: [{start_time: …, end_time: …}].' },
   'a time range': { start: 'Use start_time.', end: 'Use end_time.' },
 }
 
@@ -149,7 +149,7 @@ export function createKeyHint(): KeyHint {
     const hint =
       Object.hasOwn(hints, object) && Object.hasOwn(hints[object] ?? {}, key) ? hints[object]?.[key] : undefined
     if (hint !== undefined) return hint
-    if (known.includes(`smtp_${key}`)) return `For mail, use smtp_${key}.`
+    if (known.includes(`smtp_${key}`)) return `For email, use smtp_${key}.`
     if (known.includes('http_config') && httpKeys.includes(key)) return inHttpConfig(key)
     const nearest = nearestName(key, known)
     if (nearest !== undefined) return `Did you mean "${nearest}"?`
@@ -162,7 +162,7 @@ export function createKeyHint(): KeyHint {
     }
     if (others.length > 0) return `It belongs in ${others.join(' or in ')}. Check the indentation.`
     if (object === 'a receiver' && places.length > 0) {
-      return 'It belongs in an entry of an integration, such as slack_configs or webhook_configs. Check the indentation.'
+      return 'It belongs in an integration entry, such as one in slack_configs or webhook_configs. Check the indentation.'
     }
     return `Known keys: ${known.join(', ')}.`
   }

@@ -37,6 +37,6 @@ export function describePlaceholder({ range, name, isExpandable }: Placeholder):
   return {
     range,
     message: `environment variables, such as ${name}, are not expanded`,
-    hint: `${start} with --config.expand-env. Or put the value into a file, and use the key that ends in _file.`,
+    hint: `${start} with --config.expand-env. Or put the value in a file, and use the key ending in _file.`,
   }
 }

@@ -40,7 +40,7 @@ function isIndentedMore(text: string, column: number): boolean {
 
 function advice(line: { before: string; key: string; value: string; continues: boolean }): Omit<Finding, 'range'> {
   const message = 'this template has no quotes, so YAML reads its braces as a mapping'
-  if (line.continues) return { message, hint: `Write ${line.key}: | here, and the template in the lines below it.` }
+  if (line.continues) return { message, hint: `Write ${line.key}: | here, and put the template on the lines below.` }
   const hint = 'Put the whole value in quotes.'
   if (secretKey.test(line.key)) return { message, hint }
   return { message, hint, corrected: `${line.before}'${line.value.replaceAll("'", "''")}'` }

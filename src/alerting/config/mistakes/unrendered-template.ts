@@ -47,7 +47,7 @@ export function findUnrenderedTemplate(text: string): Finding | undefined {
   if (action === undefined) return undefined
   return findingAt(action.start, action.length, {
     name: 'a template',
-    hint: 'Check the file that Helm, Ansible or another program makes of it instead.',
+    hint: 'Check the file that Helm, Ansible or another program generates from it instead.',
   })
 }
 

@@ -34,8 +34,7 @@ function withRouteEntries(root: RouteConfig, all: readonly RouteEntry[], context
   }
   const result = all.length === 0 ? root : visit(root)
   for (const entry of unused) {
-    const hint =
-      'A route is selected by the receiver and the matchers that are written in it, not by those of its parents.'
+    const hint = 'A route is selected by its own receiver and matchers, not by those it inherits from its parents.'
     const message = 'this entry selects no route of the main file'
     reportUnused({ range: context.positionOf(entry).range, message, hint }, entry.receiver, context.diagnostics)
   }

@@ -41,7 +41,7 @@ export function* decodeWithOverlay(
     web !== undefined &&
     /^[^#]*\$\{\w/m.test(source.text.slice(web.start - offset, web.end - offset))
   ) {
-    const hint = 'Use a key that names a file, such as client_secret_file.'
+    const hint = 'Use a key that points to a file, such as client_secret_file.'
     diagnostics.report(context.positionOfKey(overlay, 'web'), 'environment variables are not expanded in web', hint)
   }
   const file = context.decodeRoot(configFile, mergeOverlay(main, root, diagnostics))

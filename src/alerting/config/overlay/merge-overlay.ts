@@ -85,7 +85,8 @@ function mergeValue(
   const surplus = entries[own.length]
   if (surplus !== undefined) {
     const message = `the main file has no entry ${own.length + 1} in this list`
-    const hint = 'Entries are matched by their order, and the overlay adds none. Define it there, or remove this one.'
+    const hint =
+      'Entries are matched by position, and the overlay cannot add any. Define the entry in the main file, or remove it here.'
     reportUnused({ range: surplus.range, message, hint }, merging.receiver, merging.diagnostics)
   }
   if (content?.kind !== 'sequence') return undefined

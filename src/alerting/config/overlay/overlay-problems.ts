@@ -18,7 +18,7 @@ export function reportSetTwice(
 export function unknownReceiver(name: string, names: readonly string[]): Pick<Finding, 'message' | 'hint'> {
   const nearest = nearestName(name, names)
   const remedy = isOfResource(name)
-    ? 'Its resource is gone, or Tocsin reads it as a part, which the overlay cannot address.'
+    ? 'Its resource is gone, or Tocsin reads it as a part, which the overlay cannot refer to.'
     : 'Define it there, or remove this entry.'
   return {
     message: `the main file has no receiver "${name}"`,

@@ -36,8 +36,8 @@ export function boundedGlobals(entry: object, globals: GlobalConfig, context: De
   if (!choosesDestination) return globals
   if (missesLogin(entry, globals, context)) {
     const hint =
-      'It chooses its own server or connection settings. Remove them, or add credentials if the server needs any.'
-    context.diagnostics.warn(context.positionOf(entry), 'this entry does not inherit the login in global', hint)
+      'It specifies its own server or connection settings. Remove them, or add credentials if the server requires them.'
+    context.diagnostics.warn(context.positionOf(entry), 'this entry does not inherit the login from global', hint)
   }
   return withoutCredentials(globals)
 }

@@ -26,7 +26,7 @@ export function checkBounds(part: PartFile, { namePrefix, secretsDirectory }: Bo
     if (secretsDirectory !== '' && isInside(file.path, secretsDirectory)) continue
     const hint =
       secretsDirectory === ''
-        ? 'Write the value itself, or have secrets_directory set under include in the main file.'
+        ? 'Write the value inline, or ask for secrets_directory to be set under include in the main file.'
         : `Use a file in ${resolve(secretsDirectory)}.`
     context.diagnostics.report(file, 'this part may not read this file', hint)
   }
@@ -69,7 +69,7 @@ function checkRoutes(part: PartFile, context: DecodeContext): void {
       context.reportAt(route, 'group_interval', 'this group interval is too short', 'Use 1s or more.')
   }
   if (routes.length > maxRoutes)
-    context.reportAt(part, 'routes', `this part has more than ${maxRoutes} routes`, 'Divide it into several.')
+    context.reportAt(part, 'routes', `this part has more than ${maxRoutes} routes`, 'Split it into several parts.')
 }
 
 /** A group has a key at each fallback of a chain, which repeats the names of all receivers before it. */
@@ -99,6 +99,6 @@ function checkAwsIdentity(entry: SnsConfig, context: DecodeContext): void {
     entry,
     undefined,
     "the server's credentials may be sent only to AWS",
-    'Add keys to sigv4. Or name a region of AWS, and neither a URL nor HTTP settings.',
+    'Add keys to sigv4. Or specify an AWS region, with no URL or HTTP settings.',
   )
 }

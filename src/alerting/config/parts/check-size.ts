@@ -35,7 +35,10 @@ export function* limitParsing(parsing: Chunked<YamlDocument>): Chunked<YamlDocum
     if (step.done) return step.value
     yield step.value
   }
-  const problem = { message: 'this part is too large to parse', hint: 'Check its syntax, or divide it into several.' }
+  const problem = {
+    message: 'this part is too large to parse',
+    hint: 'Check its syntax, or split it into several parts.',
+  }
   return { root: undefined, problems: [{ range: { start: 0, end: 1 }, ...problem }] }
 }
 
@@ -82,7 +85,8 @@ export function limitMatchers(next: Substitute = (node) => node): Substitute {
     }
     const text = scalarText(node, diagnostics) ?? ''
     operators += text.match(/=|!~/g)?.length ?? 1
-    if (operators > maxMatchers) abort(`this part has more than ${maxMatchers} matchers`, 'Divide it into several.')
+    if (operators > maxMatchers)
+      abort(`this part has more than ${maxMatchers} matchers`, 'Split it into several parts.')
     for (const source of format === 'regexp' ? [text] : findRegexps(text)) size += regexpSize(source)
     if (size > maxRegexpSize)
       abort('the regular expressions of this part are too large', 'Use fewer repetitions such as {100}.')

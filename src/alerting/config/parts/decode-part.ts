@@ -83,7 +83,11 @@ function decodeDocument(
   if (root === undefined) return partFile.zero
   const limit = bounds && checkSize(root)
   if (limit !== undefined) {
-    context.diagnostics.report({ range: root.range }, `this part has more than ${limit}`, 'Divide it into several.')
+    context.diagnostics.report(
+      { range: root.range },
+      `this part has more than ${limit}`,
+      'Split it into several parts.',
+    )
     return undefined
   }
   const decoded = context.decodeRoot(partFile, root)

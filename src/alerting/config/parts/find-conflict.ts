@@ -26,7 +26,7 @@ export function findConflict(parts: readonly Part[], previous: ReadonlyMap<strin
     owners.set(what, part.name)
     if (owner === undefined) continue
     const place = { file: part.file ?? part.name, line: definition.line, column: 1 }
-    const hint = 'Rename it. What several parts need belongs in the main file.'
+    const hint = 'Rename it. Anything shared by several parts belongs in the main file.'
     return { part, problem: { severity: 'error', ...place, message: `${owner} defines ${what} already`, hint } }
   }
   return undefined

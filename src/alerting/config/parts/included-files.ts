@@ -25,7 +25,7 @@ interface Entry {
 }
 
 const unmountedHint =
-  'Mount the volume, and reload. To remove the last part of a folder, leave an empty file in its place, or remove the entry from include.'
+  'Mount the volume, and reload. To remove the last part from a folder, leave an empty file in its place, or remove the entry from include.'
 
 /**
  * Reads the parts of the main file. Throws a ConfigError if a pattern is invalid.
@@ -64,11 +64,11 @@ export async function readIncludedFiles(
     const unmounted = await findUnmounted({ include, files }, orphans)
     if (unmounted.length > 0) {
       const folders = new Set(unmounted.map((file) => dirname(file)))
-      const message = `there is no part in ${[...folders].join(', ')}, so the last good versions stay in force`
+      const message = `there is no part in ${[...folders].join(', ')}, so the last good versions remain in effect`
       warnings.push(warning(index, message, unmountedHint))
     } else if (files.length === 0) {
-      const hint = 'Relative paths start at the folder of this file.'
-      warnings.push(warning(index, `there is no file that matches ${include.files}`, hint))
+      const hint = 'Paths are relative to the folder containing this file.'
+      warnings.push(warning(index, `no file matches ${include.files}`, hint))
     }
     for (const file of [...files, ...unmounted].sort(byPath)) {
       const name = relative(folder, file)
@@ -77,7 +77,7 @@ export async function readIncludedFiles(
           warning(
             index,
             `this file includes itself as ${name}`,
-            'It is read only once. Move the parts to a folder of their own.',
+            'It is read only once. Move the parts to a separate folder.',
           ),
         )
       // If several entries match a file, one without bounds must not lift the bounds of another.
@@ -102,9 +102,9 @@ export async function readPartFile(file: string, folder: string | undefined): Pr
   if (found?.isFile() === false) throw refuse('this is not a regular file', 'Use a pattern that matches only files.')
   if (found !== undefined && folder !== undefined) {
     if (!isInside(await realPathOf(file), await realPathOf(folder)))
-      throw refuse(`this link leads out of ${folder}`, 'Replace it by a file.')
+      throw refuse(`this link leads out of ${folder}`, 'Replace it with a file.')
     if (found.size > maxPartSize)
-      throw refuse(`this file has more than ${maxPartSize} bytes`, 'Divide it into several parts.')
+      throw refuse(`this file has more than ${maxPartSize} bytes`, 'Split it into several parts.')
   }
   return readText(file)
 }

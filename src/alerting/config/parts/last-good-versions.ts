@@ -87,7 +87,7 @@ export class LastGoodVersions {
 function warningOfDamage(path: string): Problem {
   const message = 'the last good version of a part could not be read, and was discarded'
   return {
-    ...problemIn(path, message, 'Check the disk. A part that is invalid now has no version in force.'),
+    ...problemIn(path, message, 'Check the disk. If the part is currently invalid, no version of it is in effect.'),
     severity: 'warning',
   }
 }

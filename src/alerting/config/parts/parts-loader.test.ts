@@ -172,7 +172,7 @@ test('an empty folder keeps its parts in their order, and the warning says how t
   ])
   expect(warnings[0]).toMatchObject({
     line: 3,
-    message: `there is no part in ${path('ops')}, so the last good versions stay in force`,
+    message: `there is no part in ${path('ops')}, so the last good versions remain in effect`,
     hint: expect.stringContaining('leave an empty file'),
   })
   await rm(path('ops'), { recursive: true })

@@ -49,8 +49,7 @@ const webhookOutput = object(
   {
     finish(value, report) {
       if (value.url === undefined) report('url', 'a webhook output needs a url', 'Add url.')
-      else if (value.url.reveal() === secretMark)
-        report('url', `${secretMark} is a placeholder`, 'Write the URL itself.')
+      else if (value.url.reveal() === secretMark) report('url', `${secretMark} is a placeholder`, 'Use the actual URL.')
       if (value.batchMaxEvents < 0) report('batch_max_events', 'batch_max_events cannot be negative', 'Use 1 or more.')
       if (value.batchMaxBytes < 0) report('batch_max_bytes', 'batch_max_bytes cannot be negative', 'Use 1 or more.')
       const batchOptions = value.batchMaxEvents !== 0 || value.batchMaxBytes !== 0 || value.batchFlushInterval !== 0

@@ -103,7 +103,7 @@ export const receiverField: Field<DecodedReceiver> = object<typeof receiverMembe
           value,
           key,
           `a rota cannot have ${key}`,
-          'Each member is notified by its own integrations and options, so move this key to the members.',
+          'Each member is notified using its own integrations and options, so move this key to the members.',
         )
       const given = value.labels.get('name')
       if (value.name === '') report('name', 'this receiver has no name', 'Add name.')
@@ -111,7 +111,7 @@ export const receiverField: Field<DecodedReceiver> = object<typeof receiverMembe
         report(
           'labels',
           `the label "name" of a receiver is always its name, "${value.name}"`,
-          'Remove the label, or use another name for it.',
+          'Remove or rename the label.',
         )
       }
       for (const [key, definition] of definitions) {
@@ -171,7 +171,7 @@ interface InheritOptions {
 }
 
 const withheldCredentials =
-  'This entry inherits no credentials from global, because it chooses its own server or connection settings.'
+  'This entry inherits no credentials from global, because it specifies its own server or connection settings.'
 
 /**
  * Returns the receiver with the missing keys of its integrations filled in from `global`. An integration without an

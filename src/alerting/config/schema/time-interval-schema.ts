@@ -59,7 +59,7 @@ const timeRange = object<typeof timeMembers, TimeRange>('a time range', timeMemb
 function timeHint(start: string, end: string): string {
   const isTime = (text: string): boolean => /^(?:[01]\d|2[0-3]):[0-5]\d$/.test(text)
   if (!isTime(start) || !isTime(end) || start === end) {
-    return 'Use HH:MM with 24 hours, and the earlier time first, such as 09:00 and 17:00.'
+    return 'Use 24-hour HH:MM, with the earlier time first, such as 09:00 and 17:00.'
   }
   const evening = `{start_time: "${start}", end_time: "24:00"}`
   return end === '00:00'

@@ -43,5 +43,8 @@ export function isSecureUrl(text: string): boolean {
 export const providerUrl = checked(masked(text), (url) =>
   isSecureUrl(url)
     ? undefined
-    : ['this is not an https URL without credentials', 'Write https://host/path. Only localhost may use http.'],
+    : [
+        'this is not an https URL without credentials',
+        'Use the format https://host/path. Only localhost may use http.',
+      ],
 )

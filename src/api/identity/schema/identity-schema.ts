@@ -53,7 +53,7 @@ const rateLimit = object(
   {
     finish(value, report) {
       if (!(value.requestsPerSecond > 0 && Number.isFinite(value.requestsPerSecond)))
-        report('requests_per_second', 'requests_per_second must be a number above 0', 'Use one such as 20.')
+        report('requests_per_second', 'requests_per_second must be a number above 0', 'Use a number such as 20.')
       return value
     },
   },

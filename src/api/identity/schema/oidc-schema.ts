@@ -44,7 +44,11 @@ export const oidc = object(
     finish(value, report) {
       if (value.issuer === '') report('issuer', 'oidc needs an issuer', 'Add the URL of the identity provider.')
       if (value.issuer.includes('/.well-known/'))
-        report('issuer', 'the issuer is the URL of a discovery document', 'Remove /.well-known/ and what follows it.')
+        report(
+          'issuer',
+          'the issuer is the URL of a discovery document',
+          'Remove /.well-known/ and everything after it.',
+        )
       if (value.clientId === '') report('client_id', 'oidc needs a client_id', 'Add the ID of the registered client.')
       if (countSet(value.clientSecret, value.clientSecretFile) > 1)
         report('client_secret', 'only one of client_secret and client_secret_file can be set', 'Remove one of them.')

@@ -14,7 +14,7 @@ const searchPattern = parsedText<{ readonly source: string; occursIn(text: strin
   parse: (source) => ({ source, occursIn: compileSearch(source) }),
   print: (pattern) => pattern?.source ?? '',
   isZero: (pattern) => pattern === undefined,
-  hint: 'Use the syntax of RE2, as in OPS-[0-9]+.',
+  hint: 'Use RE2 syntax, as in OPS-[0-9]+.',
 })
 
 export const silenceRule = object(

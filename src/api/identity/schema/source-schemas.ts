@@ -58,12 +58,15 @@ export type KubernetesConfig = Infer<typeof kubernetes>
 const subnet = checked(text, (value) => {
   const [, address = '', bits = '1'] = /^([^/%]+)(?:\/(\d+))?$/.exec(value) ?? []
   if (isIP(address) === 0 || Number(bits) > (isIP(address) === 4 ? 32 : 128))
-    return [`${JSON.stringify(value)} is not an IP address or a subnet`, 'Write it like 127.0.0.1 or 10.0.3.0/24.']
+    return [
+      `${JSON.stringify(value)} is not an IP address or a subnet`,
+      'Use a value such as 127.0.0.1 or 10.0.3.0/24.',
+    ]
   return Number(bits) === 0 ? [`${value} lets anyone claim any name`, 'List only the proxies.'] : undefined
 })
 
 const headerName = checked(text, (value) =>
-  /^[\w-]+$/.test(value) ? undefined : ['this is not the name of a header', 'Write it like X-Forwarded-Email.'],
+  /^[\w-]+$/.test(value) ? undefined : ['this is not the name of a header', 'Use a name such as X-Forwarded-Email.'],
 )
 
 export const trustedProxy = object(
@@ -79,7 +82,7 @@ export const trustedProxy = object(
   {
     finish(value, report) {
       if (value.addresses.length === 0)
-        report('addresses', 'trusted_proxy needs addresses', 'Add those of the proxy, such as [127.0.0.1].')
+        report('addresses', 'trusted_proxy needs addresses', "Add the proxy's addresses, such as [127.0.0.1].")
       if (value.groupsHeader !== '' && value.userHeader === '')
         report('user_header', 'groups_header needs user_header', 'Add user_header, such as X-Forwarded-Email.')
       return value

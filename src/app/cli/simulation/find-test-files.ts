@@ -77,7 +77,7 @@ async function isMisnamedTest(path: string): Promise<boolean> {
 }
 
 function misnamed(file: string): ConfigError {
-  const message = 'this looks like a test, but in a folder only files named *.yml or *.yaml are run, and no hidden ones'
-  const hint = 'Rename it, name it on the command line, or move it out of the folder.'
+  const message = 'this looks like a test, but in a folder only non-hidden *.yml and *.yaml files are run'
+  const hint = 'Rename it, pass it on the command line, or move it out of the folder.'
   return new ConfigError([fileProblem(file, message, hint)])
 }

@@ -54,11 +54,11 @@ function introduction({
 }: WirePreview): string {
   return [
     `${receiver}, with ${alerts} ${sources[source]} of the group ${LabelSet.fromRecord(group)}. Nothing is sent.`,
-    ...(source === 'samples' ? ['No real alert was found, so these are made up.'] : []),
+    ...(source === 'samples' ? ['No real alerts were found, so these are made up.'] : []),
     ...(isForeign ? ['No route sends these alerts to this receiver.'] : []),
-    ...(hasCopy ? ['The group has one alert, so the second is an altered copy.'] : []),
+    ...(hasCopy ? ['The group has one alert, so the second is a modified copy.'] : []),
     ...(missing.length > 0
-      ? [`The templates read what no matching alert of this receiver has: ${missing.join(', ')}`]
+      ? [`The templates use fields that none of this receiver's matching alerts have: ${missing.join(', ')}`]
       : []),
     ...hints.map((hint) => `Hint: ${hint}`),
   ].join('\n')

@@ -49,7 +49,7 @@ export async function runPreview(options: RunPreviewOptions, io: CliIo): Promise
     if (io.terminals?.stdout) io.stdout('\x1b[2J\x1b[H')
     if (typeof result === 'string') io.stderr(`${result}\n`)
     else await print(result, options, io)
-    io.stderr(`Watching ${options.configFile} and its templates. Ctrl+C ends.\n`)
+    io.stderr(`Watching ${options.configFile} and its templates. Press Ctrl+C to stop.\n`)
   }
 }
 

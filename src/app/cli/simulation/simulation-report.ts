@@ -9,17 +9,17 @@ const maxListedAlerts = 20
 
 const stops = {
   flood:
-    'The simulation was stopped there, because the configuration causes a flood of notifications. Check group_interval and repeat_interval.',
-  timeout: 'The simulation was stopped there, because it took too long. Check group_interval, or raise --timeout.',
+    'The simulation stopped at that point because the configuration causes a flood of notifications. Check group_interval and repeat_interval.',
+  timeout: 'The simulation stopped at that point because it took too long. Check group_interval, or raise --timeout.',
 }
 
 const caveats = {
   'config changed':
-    'The server has loaded a configuration in this time or the day before. If it had changes, they are among the differences.',
-  'receivers failed': 'Receivers failed in this time. In the simulation, they accept everything at once.',
+    'The server loaded a configuration during this period or the day before. Any changes in it are included in the differences.',
+  'receivers failed': 'Receivers failed during this period. In the simulation, they accept everything immediately.',
   cluster:
-    'What other replicas of the cluster sent while this one was down or cut off is not in this history, and counts as added.',
-  'older alerts': 'Some alerts were firing before the replay begins. Their notifications may be at other times.',
+    'Notifications sent by other replicas while this one was down or disconnected are not in this history, and count as added.',
+  'older alerts': 'Some alerts were already firing before the replay starts. Their notification times may differ.',
 }
 
 /** The summary, and then the differences from the most to the least important. */

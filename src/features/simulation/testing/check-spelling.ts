@@ -32,11 +32,11 @@ function* checkPlainTexts(excluded: Expectation, alertNames: ReadonlySet<string>
       yield [
         excluded,
         'text',
-        `${source} is no regular expression, because of its flags`,
+        `${source} is not read as a regular expression, because it has flags`,
         'To ignore case, write /(?i)…/.',
       ]
     else if (!/^\/.*\/$/s.test(source) && /^\^|\.[*+]/.test(source))
-      yield [excluded, 'text', `${source} is compared as a plain text`, `Write /${source}/ for a regular expression.`]
+      yield [excluded, 'text', `${source} is compared as plain text`, `Write /${source}/ for a regular expression.`]
   }
   for (const part of excluded.contains) {
     // A path such as /alerts/ is a plain text.
@@ -45,11 +45,11 @@ function* checkPlainTexts(excluded: Expectation, alertNames: ReadonlySet<string>
       yield [
         excluded,
         'contains',
-        `${part} is searched with its slashes`,
+        `${part} is searched for literally, including its slashes`,
         'Remove them, or use `text` for a regular expression.',
       ]
     else if (inner === undefined && /\.[*+]/.test(part))
-      yield [excluded, 'contains', `${part} is searched as a plain text`, 'Use `text` for a regular expression.']
+      yield [excluded, 'contains', `${part} is searched for as plain text`, 'Use `text` for a regular expression.']
   }
 }
 
@@ -57,7 +57,7 @@ function* checkPlainTexts(excluded: Expectation, alertNames: ReadonlySet<string>
 function* checkExpressions(expectation: Expectation): Generator<Mistake> {
   for (const { source } of expectation.text.values()) {
     if (/^\/(?:\|.*|.*[^\\]\|(?:\|.*)?)\/$/s.test(source))
-      yield [expectation, 'text', `${source} matches every text`, 'Remove the | that has nothing on one side.']
+      yield [expectation, 'text', `${source} matches any text`, 'Remove the | that has nothing on one side.']
     // A set of characters has no reason to list a letter twice, but a word such as FIRING or RESOLVED does.
     const word = /^\/.*?(?<![\\[])(\[[A-Za-z]*([A-Za-z])[A-Za-z]*\2[^\]-]*\]).*\/$/s.exec(source)?.[1]
     if (word !== undefined)
@@ -65,7 +65,7 @@ function* checkExpressions(expectation: Expectation): Generator<Mistake> {
         expectation,
         'text',
         `${word} matches any one of its characters`,
-        'Write \\[ and \\] for the brackets themselves.',
+        'Write \\[ and \\] for literal brackets.',
       ]
   }
 }
@@ -76,7 +76,7 @@ function* checkGlobs(test: ConfigTest): Generator<Mistake> {
     for (const { name, value } of silence.matchers) {
       const start = /^([\w-]+)\*$/.exec(value)?.[1]
       if (start !== undefined && alertsOf(test).some(({ labels }) => labels.get(name).startsWith(start)))
-        yield [silence, 'matchers', `the star in ${value} does not stand for any text`, `Write ${name}=~"${start}.*".`]
+        yield [silence, 'matchers', `the * in ${value} is not a wildcard`, `Write ${name}=~"${start}.*".`]
     }
   }
 }
@@ -110,7 +110,12 @@ function* checkUnits({ expectNone, silences, outages }: ConfigTest): Generator<M
   ]
   for (const [item, key, period] of periods) {
     if (period > 0 && period < shortestPeriod)
-      yield [item, key, `${period}ms are milliseconds`, `Write ${period}m for minutes, or ${period}s for seconds.`]
+      yield [
+        item,
+        key,
+        `${period}ms means ${period} milliseconds`,
+        `Write ${period}m for minutes, or ${period}s for seconds.`,
+      ]
   }
 }
 
@@ -120,7 +125,7 @@ function* checkIndentation({ alerts }: ConfigTest): Generator<Mistake> {
     for (const section of ['labels', 'annotations'] as const) {
       const key = ['at', 'until'].find((name) => /^(?:\d+[smhd])+$/.test(alert[section].get(name) ?? ''))
       if (key !== undefined)
-        yield [alert, section, `${key} is one of these ${section}`, `Put it beside \`${section}\`.`]
+        yield [alert, section, `${key} is one of these ${section}`, `Put it at the same level as \`${section}\`.`]
     }
   }
 }
@@ -140,7 +145,7 @@ function* checkLabels({ alerts }: ConfigTest, configs: readonly Config[]): Gener
               `the value ${JSON.stringify(value)}`,
               values.includes(value) ? undefined : values.find((each) => isSlipInValue(value, each)),
             ]
-      if (meant !== undefined) yield [alert, 'labels', `no route looks at ${what}`, `Did you mean "${meant}"?`]
+      if (meant !== undefined) yield [alert, 'labels', `no route checks for ${what}`, `Did you mean "${meant}"?`]
     }
   }
 }

@@ -46,7 +46,7 @@ export function* checkEvents(test: ConfigTest, configs: readonly Config[], start
     yield [
       each,
       undefined,
-      'this acknowledgement matches no alert that fires at its time',
+      'this acknowledgement matches no alert firing at that time',
       `Correct its matchers or its \`at\`. ${countsFromStart}`,
     ]
   yield* checkOverrides(test, configs, start)
@@ -104,7 +104,7 @@ function* checkOverrides(
     const override = overrideOf(each, start)
     const problem =
       findMismatch(override, rotas)?.problem ?? (findCircle(override, earlier) && 'the overrides form a circle')
-    if (problem) yield [each, undefined, problem, 'Name two members of one rota in receiver and by.']
+    if (problem) yield [each, undefined, problem, 'Set receiver and by to two members of the same rota.']
     earlier.push(override)
   }
 }
@@ -155,7 +155,7 @@ function* checkNotifiable(value: Pick<Expectation, 'receiver'>, configs: readonl
     .filter(({ name }) => namesBehind(value.receiver, configs).includes(name))
   if (named.length === 0 || named.some(({ integrations }) => integrations.length > 0)) return
   const message = `${value.receiver} has no integrations, so nothing is ever sent to it`
-  yield [value, 'receiver', message, 'Name a receiver with integrations.']
+  yield [value, 'receiver', message, 'Use a receiver with integrations.']
 }
 
 /** An item of `expect_none` must not claim anything about a time that the test does not reach. */
@@ -184,9 +184,9 @@ function* checkSilence(silence: ConfigTest['silences'][number], test: ConfigTest
   )
   if (misspelled !== undefined) {
     const { name } = misspelled
-    yield [silence, 'matchers', `no alert of this test has the label ${JSON.stringify(name)}`, suggest(name, known)]
+    yield [silence, 'matchers', `no alert in this test has the label ${JSON.stringify(name)}`, suggest(name, known)]
   } else if (test.expect.length === 0)
-    yield [silence, 'matchers', 'this silence matches no alert of the test', 'Correct its matchers, or remove it.']
+    yield [silence, 'matchers', 'this silence matches no alert in the test', 'Correct its matchers, or remove it.']
 }
 
 function* checkPossible(expectation: Expectation, all: readonly TestAlert[], end: Duration): Generator<Mistake> {

@@ -38,7 +38,7 @@ export async function findBlindSpots(
     found.push({
       place,
       message:
-        'this outage has no effect, because nothing is sent to its receiver in this time. Correct it, or remove it.',
+        'this outage has no effect, because nothing is sent to its receiver while it lasts. Correct or remove it.',
     })
   // A test that lists notifications may well end between two flushes of a group.
   const alert = waiting.find(
@@ -73,7 +73,7 @@ function findAwaitedStep(
     if (isStopped || step === undefined || (alerts.length > 0 && !alerts.includes(alert.labels.get(alertNameLabel))))
       continue
     return [
-      `the test ends at ${formatDuration(until)}, while ${alert.labels} still waits for its step to ${step.receiver}. Give the test a later \`until\`, or limit this item with \`before\`.`,
+      `the test ends at ${formatDuration(until)}, while ${alert.labels} is still waiting to escalate to ${step.receiver}. Give the test a later \`until\`, or limit this item with \`before\`.`,
     ]
   }
   return []

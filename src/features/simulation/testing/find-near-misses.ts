@@ -28,21 +28,21 @@ async function* nearMissesIn(notification: TestNotification, excluded: Expectati
     const values = valuesAt(fields, path)
     // A pattern that matches any text says that the field is absent.
     if (values.length === 0 && !matches('0') && notification.names.some(matches))
-      yield `expect_none names the field ${JSON.stringify(path)}, which a message of ${notification.attempt.integration.name} does not have. Use \`contains\` to search all fields.`
+      yield `expect_none names the field ${JSON.stringify(path)}, which a message from ${notification.attempt.integration.name} does not have. Use \`contains\` to search all fields.`
     if (!/^\/.*\/$/s.test(source) && !values.some(matches) && values.some((value) => hasWords(value, source)))
-      yield `expect_none compares the whole of ${path} with ${JSON.stringify(source)}, which is only a part of it, or is written differently. Write /…/ for a part, or /^…$/ for the whole.`
+      yield `expect_none compares the whole of ${path} with ${JSON.stringify(source)}, which is only part of it, or is written differently. Use /…/ to match part of it, or /^…$/ to match all of it.`
   }
   for (const part of excluded.contains) {
     const quoted = JSON.stringify(part)
     if ((await notification.textDifferences({ ...excluded, text: new Map(), contains: [part] })).length === 0) {
       if (excluded.contains.length > 1)
-        yield `a message contains ${quoted}, but this item excludes only one with all of its texts. Give each text an item of its own.`
+        yield `a message contains ${quoted}, but this item only excludes messages that contain all of its strings. Give each string its own item.`
     } else if (labels.some(([name, value]) => asWords(`${name} ${value}`) === asWords(part)))
-      yield `${quoted} is a label of an alert that is sent, but the message writes it differently. Use \`text\`, or \`alerts\`.`
+      yield `${quoted} is a label on an alert that is sent, but the message formats it differently. Use \`text\`, or \`alerts\`.`
     else if ([...fields].some(([path, value]) => asWords(`${namesIn(path).at(-1)} ${value}`) === asWords(part)))
-      yield `${quoted} is a field of a message with its value, which \`contains\` does not find. Use \`text\`.`
+      yield `${quoted} is a message field and its value, which \`contains\` cannot find. Use \`text\`.`
     else if (isLoosely(part) && fields.values().some((value) => hasWords(value, part)))
-      yield `a message has the words of ${quoted}, but \`contains\` searches for the exact text, with its case and its signs. Write it as it is sent, or use a /regular expression/ in \`text\`.`
+      yield `a message has the words of ${quoted}, but \`contains\` searches for the exact text, including case and punctuation. Write it exactly as sent, or use a /regular expression/ in \`text\`.`
   }
 }
 

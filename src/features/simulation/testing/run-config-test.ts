@@ -64,7 +64,7 @@ async function findIdleEvents(test: ConfigTest, options: PlayOptions): Promise<r
     const { notifications } = await playTest(without, test.until, { ...options, coverage: undefined })
     if ((await compareNotifications(without, notifications)).differences.length > 0) continue
     const one = kind === 'silences' ? 'a silence' : 'an acknowledgement'
-    const message = `this test passes without its ${kind}, too. Let ${one} begin before the notification that it prevents, give the test a later \`until\`, or remove the ${kind}.`
+    const message = `this test also passes without its ${kind}. Start ${one} before the notification it should prevent, give the test a later \`until\`, or remove the ${kind}.`
     found.push({ place, message })
   }
   return found

@@ -5,7 +5,7 @@ import { checked, type Field } from '../../../platform/schema/field.ts'
 
 /** Refuses a null. */
 export function stated<T>(field: Field<T>): Field<T> {
-  const hint = "Write a value, or remove it. The text null needs quotes, and so does one with a # or a comma: 'null'."
+  const hint = "Write a value, or remove it. The text null needs quotes, as does any text with a # or a comma: 'null'."
   return { ...field, nullProblem: ['a value is missing here', hint] }
 }
 

@@ -38,7 +38,7 @@ function parseTime(source: string): Instant {
   return at
 }
 
-const span = nonEmpty(duration, 'Use a time above zero, or remove `for` for the rest of the test.')
+const span = nonEmpty(duration, 'Use a duration above zero, or remove `for` to cover the rest of the test.')
 
 const statuses = ['firing', 'resolved'] as const
 
@@ -189,7 +189,7 @@ const expectation = object(
     alerts: member(
       nonEmpty(
         listOrEmpty(stated(text)),
-        'Name alerts, or remove the key. If nothing should be sent, use expect_none.',
+        'List alert names, or remove the key. If nothing should be sent, use expect_none.',
       ),
       'The `alertname` of each of its alerts, in any order. In `expect_none`, none of these alerts is sent.',
     ),
@@ -205,7 +205,7 @@ const expectation = object(
       if (at !== undefined && (after ?? before) !== undefined)
         report('at', '`at` cannot be combined with `after` or `before`', 'Remove one of them.')
       if (before !== undefined && before <= (after ?? 0))
-        report('before', 'this time range is empty', 'Use a time that is later than `after`.')
+        report('before', 'this time range is empty', 'Use a time later than `after`.')
       return value
     },
   },

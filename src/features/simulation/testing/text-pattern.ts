@@ -17,7 +17,7 @@ export const textPattern: Field<TextPattern> = parsedText({
   parse: parsePattern,
   print: ({ source }) => source,
   isZero: ({ source }) => source === '',
-  hint: 'Between slashes, use the syntax of RE2 (https://github.com/google/re2/wiki/Syntax).',
+  hint: 'Between slashes, use RE2 syntax (https://github.com/google/re2/wiki/Syntax).',
 })
 
 function parsePattern(source: string): TextPattern {

@@ -96,8 +96,8 @@ function findSingleQuotes(source: string, parsed: readonly Matcher[]): { message
   if (quoted === undefined) return undefined
   const meant = `${quoted.name}${quoted.type}${JSON.stringify(quoted.value.slice(1, -1))}`
   return {
-    message: `in the matcher ${source}, the single quotes are a part of the value`,
-    hint: `Did you mean ${meant}? Matchers have double quotes.`,
+    message: `in the matcher ${source}, the single quotes are part of the value`,
+    hint: `Did you mean ${meant}? Matchers use double quotes.`,
   }
 }
 
@@ -118,7 +118,7 @@ function describeWarning(
   parsed: readonly Matcher[],
 ): { message: string; hint: string } {
   const future =
-    kind === 'incompatible' ? 'will be rejected by a later version' : 'will have another meaning in a later version'
+    kind === 'incompatible' ? 'will be rejected by a later version' : 'will have a different meaning in a later version'
   const meant = separated(source)
   const hint =
     meant.length > parsed.length
@@ -160,7 +160,7 @@ const matcherList: Field<readonly Matcher[]> = {
         node,
         `${(error as Error).message}`,
         /^error parsing regexp/.test((error as Error).message)
-          ? 'Write .* for any text. The syntax is that of RE2, which has no lookaround and no back references.'
+          ? 'Use .* to match any text. The syntax is RE2, which does not support lookaround or backreferences.'
           : 'Use a label, an operator (=, !=, =~, !~) and a value, such as severity="critical".',
       )
       return []

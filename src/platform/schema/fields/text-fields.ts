@@ -131,7 +131,7 @@ export const regexp: Field<Regexp | undefined> = parsedText<Regexp | undefined>(
   parse: (source) => new Regexp(source),
   print: (value) => value?.source ?? '',
   isZero: (value) => value === undefined,
-  hint: 'Use the syntax of RE2 (https://github.com/google/re2/wiki/Syntax), which has no lookaround and no back references.',
+  hint: 'Use RE2 syntax (https://github.com/google/re2/wiki/Syntax), which does not support lookaround or backreferences.',
 })
 
 /** One of several strings. '' when absent. */

@@ -115,7 +115,7 @@ function finishAuthorization(
       value,
       'type',
       'the authorization type cannot be basic',
-      'Use basic_auth, which encodes user name and password.',
+      'Use basic_auth, which encodes the username and password.',
     )
   }
   return { ...value, type: type === '' ? 'Bearer' : type }

@@ -168,7 +168,7 @@ function convert(
       range,
       // The message does not contain the name, because the alias may be a password that begins with a star.
       message: 'unknown anchor',
-      hint: 'Put the value in quotes if it begins with a star. Otherwise, define the anchor above this line.',
+      hint: 'Put the value in quotes if it starts with an asterisk. Otherwise, define the anchor above this line.',
     })
     return emptyScalar(range.start)
   }
@@ -227,7 +227,7 @@ function nestedMapping(start: number, text: string): Finding {
   return {
     range: { start: next, end: next + 1 },
     message: 'YAML: this line is indented too much, because the key above it has a value already',
-    hint: 'Indent it like the keys above it.',
+    hint: 'Align it with the keys above it.',
   }
 }
 
@@ -244,7 +244,7 @@ const syntaxHints: Partial<Record<YAMLError['code'], string>> = {
   BAD_SCALAR_START: 'Put the value in quotes.',
   BLOCK_IN_FLOW: 'Close the bracket or brace first.',
   MISSING_CHAR: 'Add the missing colon, comma, quote or bracket before this position.',
-  MULTILINE_IMPLICIT_KEY: 'Is the colon missing, or is the line before this one not closed?',
+  MULTILINE_IMPLICIT_KEY: 'Is the colon missing, or is something left unclosed on the previous line?',
   TAB_AS_INDENT: 'Indent with spaces, not with tabs.',
   UNEXPECTED_TOKEN: 'If this is part of the value, put the value in quotes.',
 }
@@ -262,6 +262,6 @@ function controlCharacter(text: string): Finding | undefined {
   return {
     range: { start, end: start + 1 },
     message: `YAML: the character U+${code} is not allowed`,
-    hint: 'Remove it, or write it as an escape in double quotes.',
+    hint: 'Remove it, or use an escape sequence inside double quotes.',
   }
 }

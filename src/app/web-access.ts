@@ -32,6 +32,8 @@ export async function openWebAccess(
   const { file, access } = openWebConfig(configFile, {
     ...parts,
     onProblem: () => parts.bus.emit({ type: 'problems changed' }),
+    onTlsSwitched: (isOn) =>
+      logger.warn(`The web configuration turns TLS ${isOn ? 'on' : 'off'}, which takes effect only after a restart`),
     warn: (warning) => logger.warn('A part of the web configuration file is ignored', { warning }),
     corsOrigin,
     overlayFile,

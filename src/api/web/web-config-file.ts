@@ -42,11 +42,14 @@ export interface WebConfigFileOptions {
   readonly warn?: Warn
   /** Called when `problem` has changed. */
   readonly onProblem?: () => void
+  /** Called when the files turn TLS on or off. The ports keep the protocol that they had at the start. */
+  readonly onTlsSwitched?: (isOn: boolean) => void
 }
 
 export class WebConfigFile {
   readonly #file: string
   readonly #options: WebConfigFileOptions
+  readonly #hadTlsAtStart: boolean
   #loaded: LoadedSettings
   /** When the files were last loaded, if that has failed. */
   #failedAt: Instant | undefined
@@ -59,6 +62,7 @@ export class WebConfigFile {
     this.#options = options
     this.#file = file
     this.#loaded = loadSettings(file, options)
+    this.#hadTlsAtStart = hasTls(this.#loaded)
   }
 
   /**
@@ -101,9 +105,15 @@ export class WebConfigFile {
 
   #replace(loaded: LoadedSettings): void {
     const hasChanged = loaded.problem !== this.#loaded.problem
+    const isSwitched = hasTls(loaded) !== hasTls(this.#loaded) && hasTls(loaded) !== this.#hadTlsAtStart
     this.#loaded = loaded
+    if (isSwitched) this.#options.onTlsSwitched?.(hasTls(loaded))
     if (hasChanged) this.#options.onProblem?.()
   }
+}
+
+function hasTls({ settings }: LoadedSettings): boolean {
+  return settings.tls !== undefined
 }
 
 /**

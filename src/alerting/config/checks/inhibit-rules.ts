@@ -66,13 +66,18 @@ export function* checkSwappedSeverities({ decoded, context }: CheckedConfig): Ge
     const sources = severitiesOf(rule.sourceMatchers)
     const targets = severitiesOf(rule.targetMatchers)
     if (sources.length === 0 || targets.length === 0 || whyIneffective(rule) !== undefined) continue
-    if (Math.min(...sources.map(rankOfValue)) <= Math.max(...targets.map(rankOfValue))) continue
+    if (Math.min(...sources.map(rankAsSource)) <= Math.max(...targets.map(rankOfValue))) continue
     yield {
       range: context.positionOf(rule, 'source_matchers').range,
       message: `this rule lets the severity ${sources.join(' or ')} inhibit ${targets.join(' and ')}, which is usually more severe`,
       hint: 'While a source alert fires, no one is notified of the target alerts. Swap the source and the target.',
     }
   }
+}
+
+/** Some teams put `minor` below `warning`, and others above it, as X.733 does. So either may inhibit the other. */
+function rankAsSource(value: string): number {
+  return rankOfValue(value.toLowerCase() === 'minor' ? 'warning' : value)
 }
 
 /** Empty if a value is unknown or another label is matched, since a `Maintenance` alert may inhibit anything. */

@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { quarantineFile } from '../../platform/storage/recovery/quarantine-file.ts'
+import { filePermissionErrorOf } from '../../platform/storage/storage-error.ts'
 import type { HistoryDatabase } from './history-database.ts'
 import type { HistoryFile, HistoryStatus } from './history-entry.ts'
 import { indexLog } from './log/index-log.ts'
@@ -43,8 +44,11 @@ export function historyJobs(clock: Pick<Clock, 'now'>) {
       database.maxSize = file.maxSize
       return run(database)
     } catch (error) {
-      if (!isDamage(error)) throw error
+      const denied = filePermissionErrorOf(error, file.path)
+      if (denied === undefined && !isDamage(error)) throw error
+      // A file that SQLite could only open for reading stays read-only until it is opened again.
       close()
+      if (denied !== undefined) throw denied
       const to = quarantineFile(file.path, clock.now())
       throw new Error(`${file.path} is damaged and was moved to ${to}: a new history begins`, { cause: error })
     }

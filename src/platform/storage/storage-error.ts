@@ -61,8 +61,26 @@ export function storageErrorOf(thrown: unknown, file: string): StorageError {
     return new StorageError('full', messageFor('full', { file, directory, reason }), thrown)
   }
   // SQLite often reports only "disk I/O error". The file system can say more, for example that permissions are missing.
+  const denied = code === 'unwritable' ? filePermissionErrorOf(thrown, file) : undefined
+  if (denied !== undefined) return denied
   const reason = (code === 'unwritable' ? accessErrorOf(directory) : undefined) ?? messageWithCode(thrown)
   return new StorageError(code, messageFor(code, { file, directory, reason }), thrown)
+}
+
+/**
+ * Returns an error if this process may write to the directory, but not to the database `file` or its write-ahead log,
+ * for example because root has restored it from a backup.
+ */
+export function filePermissionErrorOf(thrown: unknown, file: string): StorageError | undefined {
+  if (accessErrorOf(dirname(file)) !== undefined) return undefined
+  for (const path of [file, `${file}-wal`]) {
+    const reason = accessErrorOf(path)
+    if (!reason?.startsWith('EACCES')) continue
+    const advice = `make ${path} a file that this process may read and write${ownerAdvice(path, reason)}`
+    const message = `cannot write ${file}: ${reason}: ${advice}; writes succeed as soon as it is`
+    return new StorageError('unwritable', message, thrown)
+  }
+  return undefined
 }
 
 /** Whether the disk has no room for another file. In this case, SQLite only reports that it cannot open a file. */
@@ -76,9 +94,9 @@ function hasNoInodes(directory: string): boolean {
   }
 }
 
-function accessErrorOf(directory: string): string | undefined {
+function accessErrorOf(path: string): string | undefined {
   try {
-    accessSync(directory, constants.W_OK)
+    accessSync(path, constants.W_OK)
     return undefined
   } catch (error) {
     return errorMessage(error)
@@ -92,7 +110,7 @@ function messageFor(code: SystemErrorCode, at: { file: string; directory: string
     case 'full':
       return `cannot write ${at.file}: no space left on the disk (${at.reason}): free some space in ${at.directory}; writes succeed as soon as there is some`
     case 'unwritable':
-      return `cannot write ${at.file}: ${at.reason}: make ${at.directory} a directory that this process may write to${sandboxAdvice(at.reason)}${ownerAdvice(at)}; writes succeed as soon as it is`
+      return `cannot write ${at.file}: ${at.reason}: make ${at.directory} a directory that this process may write to${sandboxAdvice(at.reason)}${ownerAdvice(at.directory, at.reason)}; writes succeed as soon as it is`
     case 'corrupt':
       return `${at.file} is not a usable database (${at.reason})`
     default:
@@ -109,9 +127,9 @@ export function sandboxAdvice(reason: string): string {
 }
 
 /** A volume that Alertmanager's image has used belongs to another user than Tocsin's. */
-function ownerAdvice({ directory, reason }: { directory: string; reason: string }): string {
+function ownerAdvice(path: string, reason: string): string {
   const user = process.getuid?.()
-  const owner = reason.includes('EACCES') && existsSync(directory) ? statSync(directory).uid : user
+  const owner = reason.includes('EACCES') && existsSync(path) ? statSync(path).uid : user
   return owner === user
     ? ''
     : ` (it belongs to user ${owner}, and this is user ${user}: run chown -R ${user} on it, or run Tocsin as user ${owner})`

@@ -1,6 +1,7 @@
 // What an operator reads after a common mistake, and in the log of an ordinary day.
 
-import { chmodSync, mkdirSync } from 'node:fs'
+import { appendFileSync, chmodSync, chownSync, mkdirSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { dataDirectory, serverCommand, startRouter } from '../../support/processes/alert-router.ts'
 import { freePort } from '../../support/processes/free-port.ts'
@@ -95,3 +96,36 @@ test("a volume of another user keeps Alertmanager's silences in force", {
   expect(await router.get('/api/v2/alerts')).toMatchObject([{ status: { state: 'suppressed' } }])
   expect(router.process.output()).toContain('it belongs to user 0, and this is user 1000: run chown -R 1000')
 })
+
+test.for(['silences.db', 'silences.db-wal', 'history.db'])(
+  'if root owns %s, the error names its permissions',
+  { tags: ['root'] },
+  async (name) => {
+    await using scratch = await scratchDirectory()
+    const configFile = await scratch.write('a.yml', withRoute(''))
+    const data = dataDirectory('tocsin', scratch.path)
+    chmodSync(scratch.path, 0o755)
+    mkdirSync(data)
+    chownSync(data, 1000, 1000)
+    const asOther = ['setpriv', '--reuid=1000', '--regid=1000', '--clear-groups']
+    const program = [...asOther, '--inh-caps=+dac_read_search', '--ambient-caps=+dac_read_search', ...serverCommand]
+    const start = () => startRouter('tocsin', { configFile, directory: scratch.path, program })
+    await (await start()).process.stop()
+    const file = join(data, name)
+    appendFileSync(file, '')
+    chownSync(file, 0, 0)
+    chmodSync(file, 0o644)
+
+    await using router = await start()
+    let count = 0
+    async function outputAfterUse(): Promise<string> {
+      // The history opens its database for a search, and reports a failure at its next write.
+      await router.post('/api/v2/alerts', [{ labels: { alertname: `A${count++}` } }])
+      await fetch(`${router.url}/api/tocsin/v1/history`)
+      return router.process.output()
+    }
+    await expect.poll(outputAfterUse).toContain(`EACCES: permission denied, access '${file}'`)
+    expect(router.process.output()).toContain('it belongs to user 0, and this is user 1000')
+    expect(router.process.output()).not.toContain('disk I/O error')
+  },
+)

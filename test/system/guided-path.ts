@@ -20,10 +20,14 @@ export function guidedPath(project: string): string {
   const block = (words: string): string => {
     const found = blocks.find(({ text }) => text.includes(words))
     if (found === undefined) throw new Error(`no guide has a block with "${words}"`)
-    return found.text
-      .replace(/apt install \S+/, 'dpkg --install $packages/*.deb')
-      .replace(/http:\/\/(?:tocsin|alertmanager):/, 'http://localhost:')
-      .trim()
+    return (
+      found.text
+        .replace(/apt install \S+/, 'dpkg --install $packages/*.deb')
+        // The response has no line break, so it would hide the next line that begins with `step`.
+        .replace('/-/ready', '$& >/dev/null')
+        .replace(/http:\/\/(?:tocsin|alertmanager):/, 'http://localhost:')
+        .trim()
+    )
   }
   const file = (path: string, text: string): string => `cat >${path} <<'END'\n${text}\nEND`
   const withHashes = (text: string): string => text.replaceAll('PASSWORD_HASH', () => hashSync('secret', 4))

@@ -27,7 +27,7 @@ cat >alertmanager.yml <<'END'
 ${configuration}END
 echo 'my $ecret' | ${commands('umask')}
 ${commands('enable --now')}
-listening tocsin
+echo # curl's OK has no line break
 ${commands('receiver test')}
 kill $relay; wait $relay; cat /run/relay.log
 stat -c 'step password: %U %a' /etc/tocsin/smtp-password

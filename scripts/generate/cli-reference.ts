@@ -12,13 +12,13 @@ export function cliReference(): string {
   return `<!-- Written by \`npm run generate\` from src/app/cli. The text is in scripts/generate/cli-reference.ts. -->
 # Commands
 
-\`tocsin\` has all commands of amtool, with the same flags, output formats and exit codes. They work with Tocsin and with Alertmanager.
-Tocsin's own commands are \`schedule\`, \`explain\`, \`history\`, \`ack\`, \`escalate\`, \`rota\`, \`override\`, \`report\`, \`dead-letter\`, \`receiver\`, \`test\` and \`simulate\`. A link to \`tocsin\` with the name \`amtool\` is amtool; the image has one.
+\`tocsin\` has all of amtool's commands, with the same flags, output formats and exit codes. They work with Tocsin and with Alertmanager.
+Tocsin's own commands are \`schedule\`, \`explain\`, \`history\`, \`ack\`, \`escalate\`, \`rota\`, \`override\`, \`report\`, \`dead-letter\`, \`receiver\`, \`test\` and \`simulate\`. A link to \`tocsin\` named \`amtool\` acts as amtool; the image includes one.
 
-The exit code is 0, or 1 after an error. Errors go to standard error. Switches are off by default. \`query\` and \`show\` can be omitted: \`tocsin silence\` lists silences.
+The exit code is 0, or 1 on error. Errors go to standard error. Switches are off by default. \`query\` and \`show\` can be omitted: \`tocsin silence\` lists silences.
 
 Common verbs work too: \`list\` for \`query\`, \`create\` for \`add\`, \`edit\` for \`update\`, \`retry\` for \`resend\`, and \`delete\` or \`rm\` for \`expire\`, \`remove\` and \`discard\`.
-If an alert has such a word as its name, write \`alertname=list\`.
+If an alert's name is one of these words, write \`alertname=list\`.
 
 Tocsin's own commands print local times. \`alert\` and \`silence\` print times as amtool does, usually in UTC. Scripts should read \`--output=json\` or \`--quiet\`.
 
@@ -26,8 +26,8 @@ Tocsin's own commands print local times. \`alert\` and \`silence\` print times a
 
 ${flagTable(sharedFlags)}
 
-Defaults for all flags can be in a YAML file, with lines such as \`alertmanager.url: http://alertmanager:9093\`. These files are read, and the first
-one that has a flag counts: \`$HOME/.config/amtool/config.yml\`, \`$HOME/.config/prometheus/amtool.yml\`, \`/etc/amtool/config.yml\` and
+You can set any flag's default in a YAML file, with lines such as \`alertmanager.url: http://alertmanager:9093\`. These files are read, and the first
+one that sets a flag takes precedence: \`$HOME/.config/amtool/config.yml\`, \`$HOME/.config/prometheus/amtool.yml\`, \`/etc/amtool/config.yml\` and
 \`/etc/prometheus/amtool.yml\`.
 
 ${commands.map(commandSection).join('\n')}
@@ -41,21 +41,21 @@ tocsin --completion-script-fish > ~/.config/fish/completions/tocsin.fish
 
 ## Differences from amtool
 
-- Help and error messages have other words, and \`--version\` describes Tocsin.
+- Help and error messages are worded differently, and \`--version\` describes Tocsin.
 - \`--alertmanager.url\` is \`http://localhost:9093\` by default, as in Debian's amtool. The original has no default.
-- The configuration files of the original and of Debian's amtool are both read.
+- Tocsin reads the configuration files of both the original and Debian's amtool.
 - Times can be relative, such as \`--end=+2h\`, or copied from a table, such as \`--end='2026-01-31 03:00:00 UTC'\`.
-- \`tocsin silence list\` lists all silences. Called as \`amtool\`, the program reads \`list\` as the name of an alert, as the original does, and suggests \`query\` on standard error.
-- \`--output=json\` also applies to \`check-config\`, which prints a list of errors and warnings. \`check-config\` checks all files of a folder.
+- \`tocsin silence list\` lists all silences. Called as \`amtool\`, the program reads \`list\` as an alert name, as the original does, and suggests \`query\` on standard error.
+- \`--output=json\` also applies to \`check-config\`, which prints a list of errors and warnings. \`check-config\` checks all files in a folder.
 - Called as \`tocsin\` with \`--output=json\` on the command line, the commands that ignore this flag in amtool print JSON, too.
 - On a terminal, tables and errors have colours (unless \`NO_COLOR\` is set), control characters in tables are replaced, and \`silence import\` shows
   its progress.
-- \`--template.glob\` is optional. The sample data of \`template render\` is other data.
-- \`config show --output=extended\` and \`silence update --quiet\` print texts where amtool prints addresses in memory.
-- \`{a="b",c="d"}\` and \`DiskFull{a="b"}\` are two matchers each, not the name of an alert. \`tocsin\` refuses another name with \`=\`, \`~\` or \`{\`, and \`amtool\` warns of it. Other warnings about matchers are not printed.
+- \`--template.glob\` is optional. \`template render\` uses different sample data.
+- \`config show --output=extended\` and \`silence update --quiet\` print text where amtool prints memory addresses.
+- \`{a="b",c="d"}\` and \`DiskFull{a="b"}\` are two matchers each, not an alert name. \`tocsin\` rejects any other name containing \`=\`, \`~\` or \`{\`, and \`amtool\` warns about it. Other warnings about matchers are not printed.
 - \`silence import\` checks the whole file before it creates the first silence.
 - A flag without its value is always an error.
-- Relative paths in the file of \`--http.config.file\` are relative to its folder, not to the folder above.
+- Relative paths in the \`--http.config.file\` file are relative to its folder, not to the parent folder.
 - \`--help-long\` and \`--help-man\` do not exist.
 `
 }

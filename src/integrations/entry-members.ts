@@ -32,12 +32,12 @@ export const httpConfigMember = member(optional(httpClient), 'HTTP client option
 
 export const timeoutMember = member(
   goDuration,
-  'Timeout of one attempt. With 0, an attempt may take until the next notification of the group.',
+  'Timeout for each attempt. If 0, an attempt can run until the group’s next notification.',
   { always: true },
 )
 
 export const maxAlertsMember = member(
   integer({ minimum: 0 }),
-  'Maximum number of alerts in one notification. New alerts are kept first, and then resolved ones. 0 means no limit.',
+  'Maximum number of alerts per notification. New alerts are kept first, then resolved ones. 0 means no limit.',
   { always: true },
 )

@@ -11,15 +11,15 @@ const members = {
   send_resolved: sendResolvedMember(true),
   http_config: httpConfigMember,
   ...webhookUrlMembers,
-  content: member(templateText, 'The text of the message, above the embed. Truncated to 2000 characters.'),
-  title: member(templateText, 'The title of the embed. Truncated to 256 characters.', {
+  content: member(templateText, 'The message text, above the embed. Truncated to 2000 characters.'),
+  title: member(templateText, 'The embed’s title. Truncated to 256 characters.', {
     initial: '{{ template "discord.default.title" . }}',
   }),
-  message: member(templateText, 'The description in the embed. Truncated to 4096 characters.', {
+  message: member(templateText, 'The embed’s description. Truncated to 4096 characters.', {
     initial: '{{ template "discord.default.message" . }}',
   }),
-  username: member(text, 'Overrides the name of the webhook. Not a template.'),
-  avatar_url: member(text, 'Overrides the avatar of the webhook. Not a template; ignored when it is not a valid URL.'),
+  username: member(text, 'Overrides the webhook’s name. Not a template.'),
+  avatar_url: member(text, 'Overrides the webhook’s avatar. Not a template; ignored if it is not a valid URL.'),
 } as const
 
 /** Exactly one of `webhookUrl` and `webhookUrlFile` is set. */

@@ -14,10 +14,10 @@ import { canonicalHeaderName } from './header-name.ts'
 import { smarthost } from './smarthost.ts'
 
 const threading = object('threading', {
-  enabled: member(boolean, 'Whether to group the mails of an alert group into one conversation.'),
+  enabled: member(boolean, 'Whether to group an alert group’s emails into one conversation.'),
   thread_by_date: member(
     text,
-    '`daily` for one conversation for each day, or `none` for a single one. Required when threading is enabled.',
+    '`daily` for one conversation per day, or `none` for a single one. Required when threading is enabled.',
   ),
 })
 
@@ -51,12 +51,12 @@ const members = {
   auth_password: member(secret, 'The password, for LOGIN and PLAIN. Defaults to `global.smtp_auth_password`.'),
   auth_password_file: member(
     workingDirectoryPath,
-    'A file that contains the password, read for each notification. Has precedence over `auth_password`. Relative paths start at the working directory.',
+    'A file that contains the password, read for each notification. Takes precedence over `auth_password`. Relative paths start at the working directory.',
   ),
   auth_secret: member(secret, 'The secret, for CRAM-MD5. Defaults to `global.smtp_auth_secret`.'),
   auth_secret_file: member(
     workingDirectoryPath,
-    'A file that contains the secret, read for each notification. White space is not trimmed. Has precedence over `auth_secret`.',
+    'A file that contains the secret, read for each notification. Whitespace is not trimmed. Takes precedence over `auth_secret`.',
   ),
   auth_identity: member(text, 'The authorization identity, for PLAIN. Defaults to `global.smtp_auth_identity`.'),
   auth_xoauth2: member(
@@ -66,12 +66,12 @@ const members = {
   ),
   headers: member(
     masked(mapOf(templateText)),
-    'Headers of the mail. Values are templates. `Subject`, `To` and `From` have defaults.',
+    'Email headers. Values are templates. `Subject`, `To` and `From` have defaults.',
   ),
   html: member(templateText, 'The HTML body. Empty for none.', {
     initial: defaultHtml,
   }),
-  text: member(templateText, 'The plain text body. By default, only a readable mail has one.'),
+  text: member(templateText, 'The plain text body. By default, only emails in the readable style have one.'),
   require_tls: member(optional(boolean), 'Whether to require TLS via STARTTLS. Defaults to `global.smtp_require_tls`.'),
   tls_config: member(
     optional(workingDirectoryTlsConfig),
@@ -79,9 +79,9 @@ const members = {
   ),
   force_implicit_tls: member(
     optional(boolean),
-    'Whether to use implicit TLS instead of STARTTLS. Defaults to `global.smtp_force_implicit_tls`, and else to true for port 465.',
+    'Whether to use implicit TLS instead of STARTTLS. Defaults to `global.smtp_force_implicit_tls`, or otherwise to true for port 465.',
   ),
-  threading: member(threading, 'How to group mails into conversations.'),
+  threading: member(threading, 'How to group emails into conversations.'),
 } as const
 
 /**

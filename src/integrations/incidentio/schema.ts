@@ -17,14 +17,14 @@ const members = {
   url_file: member(workingDirectoryPath, 'A file that contains the URL, read for each notification.', { always: true }),
   alert_source_token: member(
     secret,
-    'The token of the alert source. Replaces an `authorization` from `global.http_config`.',
+    'The alert source’s token. Replaces an `authorization` from `global.http_config`.',
   ),
   alert_source_token_file: member(workingDirectoryPath, 'A file that contains the token, read for each request.'),
   max_alerts: maxAlertsMember,
   timeout: timeoutMember,
   metadata: member(
     mapOf(templateText),
-    'Further values for the alert source, sent as `metadata`. The values are templates.',
+    'Additional values for the alert source, sent as `metadata`. The values are templates.',
   ),
 } as const
 

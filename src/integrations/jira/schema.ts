@@ -19,13 +19,13 @@ const members = {
     documentation:
       'HTTP client options. Defaults to `global.http_config`. Jira requires `basic_auth` or `authorization`.',
   },
-  api_url: member(httpUrl, 'The URL of the REST API, v2 or v3. Defaults to `global.jira_api_url`.'),
+  api_url: member(httpUrl, 'The REST API URL, v2 or v3. Defaults to `global.jira_api_url`.'),
   api_type: member(
     choice(apiTypes, { what: 'type of a Jira API' }),
-    'The API for searching issues. With `auto`, hosts below atlassian.net use `cloud`, and all others `datacenter`.',
+    'The API for searching issues. With `auto`, hosts under atlassian.net use `cloud`, and all others `datacenter`.',
     { initial: 'auto' },
   ),
-  project: member(templateText, 'The key of the project.'),
+  project: member(templateText, 'The project key.'),
   summary: issueText('The summary. Truncated to 255 characters.', '{{ template "jira.default.summary" . }}'),
   description: issueText(
     'The description. Truncated to 32767 characters. For API v3, it must be JSON in the Atlassian Document Format.',
@@ -33,9 +33,9 @@ const members = {
   ),
   labels: member(
     listOrEmpty(templateText),
-    'Labels of the issue, in addition to the label that identifies the group. Templates.',
+    'Issue labels, in addition to the label that identifies the group. Templates.',
   ),
-  priority: member(templateText, 'The name of the priority.', {
+  priority: member(templateText, 'The priority name.', {
     initial: '{{ template "jira.default.priority" . }}',
   }),
   issue_type: member(templateText, 'The name of the issue type.'),
@@ -44,11 +44,11 @@ const members = {
   wont_fix_resolution: member(text, 'Issues with this resolution are ignored: a new issue is created instead.'),
   reopen_duration: member(
     duration,
-    'How long after its resolution an issue is reopened; later, a new issue is created. Requires `reopen_transition`.',
+    'How long a resolved issue can still be reopened; after that, a new issue is created. Requires `reopen_transition`.',
   ),
   fields: member(
     withTemplates(anyMap),
-    'Further fields of the issue, which have precedence over the options above. Their texts are templates.',
+    'Additional issue fields, which take precedence over the options above. Their strings are templates.',
   ),
 } as const
 

@@ -12,13 +12,13 @@ import { attachmentField } from '../rendering/attachment-field.ts'
 const fields = member(listOfEntries(attachmentField), 'Titles and values, shown as a table.')
 
 const attachmentMembers = {
-  fallback: member(templateText, 'Plain text for clients that cannot show the attachment, as in notifications.'),
+  fallback: member(templateText, 'Plain text for clients that cannot show the attachment, such as in notifications.'),
   color: member(templateText, 'The color of the bar beside the attachment.'),
   pretext: member(templateText, 'Text above the attachment.'),
   text: member(templateText, 'The text, in Markdown.'),
-  author_name: member(templateText, 'The name of the author.'),
-  author_link: member(templateText, 'A URL that the name of the author links to.'),
-  author_icon: member(templateText, 'The URL of an image beside the name of the author.'),
+  author_name: member(templateText, 'The author’s name.'),
+  author_link: member(templateText, 'A URL that the author’s name links to.'),
+  author_icon: member(templateText, 'The URL of an image beside the author’s name.'),
   title: member(templateText, 'The title.'),
   title_link: member(templateText, 'A URL that the title links to.'),
   fields,
@@ -49,13 +49,13 @@ const members = {
   send_resolved: sendResolvedMember(true),
   http_config: httpConfigMember,
   ...webhookUrlMembers,
-  channel: member(templateText, 'Overrides the channel of the webhook.'),
-  username: member(templateText, 'The name of the sender.', {
+  channel: member(templateText, 'Overrides the webhook’s channel.'),
+  username: member(templateText, 'The sender’s name.', {
     initial: '{{ template "mattermost.default.username" . }}',
   }),
   text: member(
     text.field,
-    'The text of the attachment, in Markdown. With `attachments`, the text of the message itself, truncated to 16383 characters.',
+    'The attachment text, in Markdown. With `attachments`, the text of the message itself, truncated to 16383 characters.',
     { initial: '{{ template "mattermost.default.text" . }}' },
   ),
   fallback: member(fallback.field, fallback.documentation, {
@@ -75,15 +75,15 @@ const members = {
   footer: otherMembers.footer,
   footer_icon: otherMembers.footer_icon,
   image_url: otherMembers.image_url,
-  icon_url: member(templateText, 'The URL of an image for the sender.'),
-  icon_emoji: member(templateText, 'An emoji as the image of the sender, by its name.'),
+  icon_url: member(templateText, 'The URL of the sender’s icon.'),
+  icon_emoji: member(templateText, 'The name of an emoji to use as the sender’s icon.'),
   attachments: member(
     listOfEntries(attachment),
-    'Replaces the attachment that `fallback`, `color`, `title` and the like describe.',
+    'Replaces the attachment defined by `fallback`, `color`, `title` and similar keys.',
   ),
-  type: member(templateText, 'The type of the post. Mattermost accepts those that begin with `custom_`.'),
-  props: member(optional(props), 'Further properties of the post.'),
-  priority: member(optional(priority), 'The priority of the message.'),
+  type: member(templateText, 'The post type. Mattermost accepts types that begin with `custom_`.'),
+  props: member(optional(props), 'Additional post properties.'),
+  priority: member(optional(priority), 'The message priority.'),
 } as const
 
 /** At most one of `webhookUrl` and `webhookUrlFile` is set. If neither is, the URL comes from `global`. */

@@ -10,11 +10,11 @@ const members = {
   send_resolved: sendResolvedMember(true),
   http_config: httpConfigMember,
   ...webhookUrlMembers,
-  title: member(templateText, 'The title of the card.', { initial: '{{ template "msteams.default.title" . }}' }),
-  summary: member(templateText, 'The summary of the card, which Teams shows in notifications.', {
+  title: member(templateText, 'The card title.', { initial: '{{ template "msteams.default.title" . }}' }),
+  summary: member(templateText, 'The card summary, which Teams shows in notifications.', {
     initial: '{{ template "msteams.default.summary" . }}',
   }),
-  text: member(templateText, 'The text of the card, in Markdown.', {
+  text: member(templateText, 'The card text, in Markdown.', {
     initial: '{{ template "msteams.default.text" . }}',
   }),
 } as const

@@ -17,8 +17,8 @@ const members = {
       'HTTP client options. Defaults to `global.http_config`; its `proxy_url` also applies when this section does not set one.',
   },
   ...webhookUrlMembers,
-  title: member(templateText, 'The heading of the card.', { initial: defaultTitle }),
-  text: member(templateText, 'The text of the card, in Markdown.', {
+  title: member(templateText, 'The card heading.', { initial: defaultTitle }),
+  text: member(templateText, 'The card text, in Markdown.', {
     initial: defaultText,
   }),
 } as const

@@ -15,31 +15,31 @@ import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 const responderTypes: readonly string[] = ['team', 'teams', 'user', 'escalation', 'schedule']
 
 const responder = object('a responder', {
-  id: member(templateText, 'The ID of the responder.'),
-  name: member(templateText, 'The name of the responder. For the type `teams`, a comma-separated list of names.'),
-  username: member(templateText, 'The username of a user.'),
+  id: member(templateText, 'The responder’s ID.'),
+  name: member(templateText, 'The responder’s name. For the `teams` type, a comma-separated list of names.'),
+  username: member(templateText, 'The user’s username.'),
   type: member(templateText, '`team`, `teams`, `user`, `escalation` or `schedule`.'),
 })
 
 const members = {
   send_resolved: sendResolvedMember(true, 'Whether to close the Opsgenie alert when all alerts have resolved.'),
   http_config: httpConfigMember,
-  api_key: member(secret, 'The key of an API integration. Defaults to `global.opsgenie_api_key`. A template.'),
+  api_key: member(secret, 'An API integration’s key. Defaults to `global.opsgenie_api_key`. A template.'),
   api_key_file: member(
     workingDirectoryPath,
     'A file that contains the key, read for each notification. Defaults to `global.opsgenie_api_key_file`.',
   ),
-  api_url: member(httpUrl, 'The URL of the Opsgenie API. Defaults to `global.opsgenie_api_url`.'),
-  message: member(templateText, 'The title of the alert. Truncated to 130 characters.', {
+  api_url: member(httpUrl, 'The Opsgenie API URL. Defaults to `global.opsgenie_api_url`.'),
+  message: member(templateText, 'The alert title. Truncated to 130 characters.', {
     initial: '{{ template "opsgenie.default.message" . }}',
   }),
-  description: member(templateText, 'The description of the alert.', {
+  description: member(templateText, 'The alert description.', {
     initial: '{{ template "opsgenie.default.description" . }}',
   }),
-  source: member(templateText, 'The source of the alert.', { initial: '{{ template "opsgenie.default.source" . }}' }),
+  source: member(templateText, 'The alert source.', { initial: '{{ template "opsgenie.default.source" . }}' }),
   details: member(
     mapOf(templateText),
-    'Custom properties of the alert, in addition to the common labels. Values are templates.',
+    'Custom alert properties, in addition to the common labels. Values are templates.',
   ),
   entity: member(templateText, 'The domain or server that the alert is about.'),
   responders: member(
@@ -47,10 +47,10 @@ const members = {
     'Who is responsible for the alert. Responders that are empty after rendering are left out.',
   ),
   actions: member(templateText, 'Custom actions for the alert, separated by commas.'),
-  tags: member(templateText, 'Tags of the alert, separated by commas.'),
+  tags: member(templateText, 'Alert tags, separated by commas.'),
   note: member(templateText, 'A note for the alert.'),
   priority: member(templateText, '`P1` to `P5`.'),
-  update_alerts: member(boolean, 'Whether to update the message and the description of an existing alert.'),
+  update_alerts: member(boolean, 'Whether to update an existing alert’s message and description.'),
 } as const
 
 /** Text options that are not set are ''. `apiUrl`, `apiKey` and `apiKeyFile` may be inherited from `global`. */

@@ -13,14 +13,14 @@ import { yamlText } from '../../platform/schema/yaml/yaml-value.ts'
 import { httpConfigMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
 
 const image = object('an image', {
-  src: member(templateText, 'The URL of the image. Images without it are left out.'),
+  src: member(templateText, 'The image URL. Images without one are left out.'),
   alt: member(templateText, 'The alternative text.'),
   href: member(templateText, 'A URL that the image links to.'),
 })
 
 const link = object('a link', {
-  href: member(templateText, 'The URL. Links without it are left out.'),
-  text: member(templateText, 'The text of the link.'),
+  href: member(templateText, 'The URL. Links without one are left out.'),
+  text: member(templateText, 'The link text.'),
 })
 
 const members = {
@@ -33,25 +33,25 @@ const members = {
   service_key_file: member(workingDirectoryPath, 'A file that contains the service key, read for each notification.'),
   routing_key: member(secret, 'The integration key for Events API v2. A template.'),
   routing_key_file: member(workingDirectoryPath, 'A file that contains the routing key, read for each notification.'),
-  url: member(httpUrl, 'The URL of Events API v2. Defaults to `global.pagerduty_url`.'),
+  url: member(httpUrl, 'The Events API v2 URL. Defaults to `global.pagerduty_url`.'),
   client: member(templateText, 'The name of the monitoring client.', {
     initial: '{{ template "pagerduty.default.client" . }}',
   }),
-  client_url: member(templateText, 'A URL that the name of the client links to.', {
+  client_url: member(templateText, 'A URL that the client name links to.', {
     initial: '{{ template "pagerduty.default.clientURL" . }}',
   }),
-  description: member(templateText, 'The title of the incident. Truncated to 1024 characters.', {
+  description: member(templateText, 'The incident title. Truncated to 1024 characters.', {
     initial: '{{ template "pagerduty.default.description" .}}',
   }),
   details: member(
     withTemplates(anyMap),
-    'Custom details of the incident. Any YAML map; its texts are templates. By default, it contains `firing`, `resolved`, `num_firing` and `num_resolved`.',
+    'Custom incident details. Any YAML map; its strings are templates. By default, it contains `firing`, `resolved`, `num_firing` and `num_resolved`.',
   ),
   images: member(listOrEmpty(image), 'Images to show with the incident.'),
   links: member(listOrEmpty(link), 'Links to show with the incident.'),
   source: member(templateText, 'The affected system. Defaults to `client`.'),
   severity: member(templateText, '`critical`, `error`, `warning` or `info`. Defaults to `error`.'),
-  class: member(templateText, 'The class of the event.'),
+  class: member(templateText, 'The event class.'),
   component: member(templateText, 'The affected component of the source.'),
   group: member(templateText, 'The cluster or group of sources.'),
   timeout: timeoutMember,

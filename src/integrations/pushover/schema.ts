@@ -14,7 +14,7 @@ const members = {
   http_config: httpConfigMember,
   user_key: member(secret, 'The key of the user or group that receives the message. A template.'),
   user_key_file: member(workingDirectoryPath, 'A file that contains the user key, read for each notification.'),
-  token: member(secret, 'The API token of the application. A template.'),
+  token: member(secret, 'The application’s API token. A template.'),
   token_file: member(workingDirectoryPath, 'A file that contains the token, read for each notification.'),
   title: member(templateText, 'The title. Truncated to 250 characters.', {
     initial: '{{ template "pushover.default.title" . }}',
@@ -25,20 +25,24 @@ const members = {
   url: member(templateText, 'A URL below the message. Truncated to 512 characters.', {
     initial: '{{ template "pushover.default.url" . }}',
   }),
-  url_title: member(templateText, 'The text of the link.'),
-  device: member(templateText, 'The device that receives the message. Defaults to all devices of the user.'),
+  url_title: member(templateText, 'The link text.'),
+  device: member(templateText, 'The device that receives the message. Defaults to all the user’s devices.'),
   sound: member(templateText, 'The notification sound. Defaults to the user’s own choice.'),
   priority: member(
     templateText,
-    'From `-2` (no notification) to `2` (emergency). With `send_resolved`, the emergencies of a group are cancelled when it resolves.',
+    'From `-2` (no notification) to `2` (emergency). With `send_resolved`, a group’s emergency notifications are cancelled when it resolves.',
     {
       initial: '{{ if eq .Status "firing" }}2{{ else }}0{{ end }}',
     },
   ),
-  retry: member(goDurationText, 'How often Pushover repeats an emergency until the user acknowledges it.', {
-    initial: minute,
-  }),
-  expire: member(goDurationText, 'How long Pushover repeats an emergency.', { initial: hour }),
+  retry: member(
+    goDurationText,
+    'How often Pushover repeats an emergency notification until the user acknowledges it.',
+    {
+      initial: minute,
+    },
+  ),
+  expire: member(goDurationText, 'How long Pushover keeps repeating an emergency notification.', { initial: hour }),
   ttl: member(goDurationText, 'How long the message is kept on the devices. Defaults to no limit.'),
   html: member(boolean, 'Whether the message is HTML. Values in its template are then escaped.'),
   monospace: member(boolean, 'Whether to show the message in a monospace font.'),

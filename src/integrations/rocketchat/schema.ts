@@ -20,11 +20,11 @@ const field = object('a field', {
   value: member(templateText, 'The value.', { always: true }),
 })
 
-const ignored = 'Accepted for compatibility, and ignored: only plain buttons are supported.'
+const ignored = 'Accepted for compatibility but ignored: only plain buttons are supported.'
 
 const action = object('an action', {
   type: member(text, ignored, { always: true }),
-  text: member(templateText, 'The text of the button.', { always: true }),
+  text: member(templateText, 'The button text.', { always: true }),
   url: member(templateText, 'A URL that the button opens.', { always: true }),
   imageurl: member(text, ignored, { always: true }),
   iswebview: member(boolean, ignored, { always: true }),
@@ -39,19 +39,16 @@ export const defaultColor = '{{ if eq .Status "firing" }}red{{ else }}green{{ en
 const members = {
   send_resolved: sendResolvedMember(false),
   http_config: httpConfigMember,
-  api_url: member(httpUrl, 'The URL of the Rocket.Chat server. Defaults to `global.rocketchat_api_url`.'),
-  token_id: member(optional(nullableSecret), 'The ID of the user. Defaults to `global.rocketchat_token_id`.'),
+  api_url: member(httpUrl, 'The Rocket.Chat server URL. Defaults to `global.rocketchat_api_url`.'),
+  token_id: member(optional(nullableSecret), 'The user ID. Defaults to `global.rocketchat_token_id`.'),
   token_id_file: member(
     workingDirectoryPath,
-    'A file that contains the ID, read for each notification. Has precedence over `token_id`.',
+    'A file that contains the ID, read for each notification. Takes precedence over `token_id`.',
   ),
-  token: member(
-    optional(nullableSecret),
-    'The personal access token of the user. Defaults to `global.rocketchat_token`.',
-  ),
+  token: member(optional(nullableSecret), 'The user’s personal access token. Defaults to `global.rocketchat_token`.'),
   token_file: member(
     workingDirectoryPath,
-    'A file that contains the token, read for each notification. Has precedence over `token`.',
+    'A file that contains the token, read for each notification. Takes precedence over `token`.',
   ),
   channel: member(templateText, 'The channel (`#alerts`) or user (`@name`).'),
   color: member(templateText, 'The color of the bar beside the message.', {
@@ -63,24 +60,24 @@ const members = {
   title_link: member(templateText, 'A URL that the title links to.', {
     initial: '{{ template "rocketchat.default.titlelink" . }}',
   }),
-  text: member(templateText, 'The text. Above 5000 characters, it leaves out whole alerts, and says how many.', {
+  text: member(templateText, 'The text. If it exceeds 5000 characters, it omits whole alerts and says how many.', {
     initial: '{{ template "rocketchat.default.text" . }}',
   }),
   message_text: member(
     templateText,
-    'The text of the message outside the attachment, which desktop and push notifications show. Limited like `text`.',
+    'The message text outside the attachment, shown in desktop and push notifications. Same limit as `text`.',
   ),
   fields: member(listOfEntries(field), 'Titles and values, shown as a table.'),
-  short_fields: member(boolean, 'The default of `short` for fields.', { always: true }),
-  emoji: member(templateText, 'An emoji as the avatar of the sender: `:bell:`.', {
+  short_fields: member(boolean, 'The default `short` value for fields.', { always: true }),
+  emoji: member(templateText, 'An emoji for the sender’s avatar, such as `:bell:`.', {
     initial: '{{ template "rocketchat.default.emoji" . }}',
   }),
-  icon_url: member(templateText, 'The URL of the avatar of the sender.', {
+  icon_url: member(templateText, 'The URL of the sender’s avatar.', {
     initial: '{{ template "rocketchat.default.iconurl" . }}',
   }),
   image_url: member(templateText, 'The URL of an image inside the message.'),
   thumb_url: member(templateText, 'The URL of a thumbnail beside the message.'),
-  link_names: member(boolean, 'Accepted for compatibility, and ignored: Rocket.Chat has no such option.', {
+  link_names: member(boolean, 'Accepted for compatibility but ignored: Rocket.Chat has no such option.', {
     always: true,
   }),
   actions: member(listOfEntries(action), 'Buttons below the message.'),

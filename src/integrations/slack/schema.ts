@@ -16,9 +16,9 @@ const confirm = object(
   'confirm',
   {
     text: member(templateText, 'The question.'),
-    title: member(templateText, 'The title of the dialog.'),
-    ok_text: member(templateText, 'The text of the button that confirms.'),
-    dismiss_text: member(templateText, 'The text of the button that cancels.'),
+    title: member(templateText, 'The dialog title.'),
+    ok_text: member(templateText, 'The confirm button’s text.'),
+    dismiss_text: member(templateText, 'The cancel button’s text.'),
   },
   {
     finish(value, report) {
@@ -29,8 +29,8 @@ const confirm = object(
 )
 
 const actionMembers = {
-  type: member(templateText, 'The type of the action: `button`.'),
-  text: member(templateText, 'The text of the button.'),
+  type: member(templateText, 'The action type: `button`.'),
+  text: member(templateText, 'The button text.'),
   url: member(templateText, 'A URL that the button opens. `name`, `value` and `confirm` are then ignored.'),
   style: member(templateText, '`default`, `primary` or `danger`.'),
   name: member(templateText, 'The name that Slack sends to the app that handles the button.'),
@@ -53,17 +53,17 @@ const members = {
   http_config: httpConfigMember,
   api_url: member(
     secretHttpUrl,
-    'The URL of an incoming webhook. Defaults to `global.slack_api_url`. Has precedence over `global.slack_app_token`.',
+    'The URL of an incoming webhook. Defaults to `global.slack_api_url`. Takes precedence over `global.slack_app_token`.',
   ),
   api_url_file: member(
     workingDirectoryPath,
     'A file that contains the URL, read for each notification. Relative paths start at the working directory.',
   ),
-  app_token: member(secret, 'The token of a Slack app, for `app_url`. Defaults to `global.slack_app_token`.'),
+  app_token: member(secret, 'The Slack app’s token, for `app_url`. Defaults to `global.slack_app_token`.'),
   app_token_file: member(filePath, 'A file that contains the token, read for each notification.'),
-  app_url: member(httpUrl, 'The URL for messages with an app token. Defaults to `global.slack_app_url`.'),
+  app_url: member(httpUrl, 'The URL for messages sent with an app token. Defaults to `global.slack_app_url`.'),
   channel: member(templateText, 'The channel (`#alerts`) or user (`@name`).'),
-  username: member(templateText, 'The name of the sender.', {
+  username: member(templateText, 'The sender’s name.', {
     initial: '{{ template "slack.default.username" . }}',
   }),
   color: member(templateText, 'The color of the bar beside the message: `good`, `warning`, `danger` or `#rrggbb`.', {
@@ -78,25 +78,25 @@ const members = {
   pretext: member(templateText, 'Text above the title.', {
     initial: '{{ template "slack.default.pretext" . }}',
   }),
-  text: member(templateText, 'The text of the attachment.', {
+  text: member(templateText, 'The attachment text.', {
     initial: '{{ template "slack.default.text" . }}',
   }),
-  message_text: member(templateText, 'The text of the message, outside the attachment.'),
+  message_text: member(templateText, 'The message text, outside the attachment.'),
   fields: member(listOfEntries(attachmentField), 'Titles and values, shown as a table.'),
-  short_fields: member(boolean, 'The default of `short` for fields.', { always: true }),
+  short_fields: member(boolean, 'The default `short` value for fields.', { always: true }),
   footer: member(templateText, 'Text below the attachment.', {
     initial: '{{ template "slack.default.footer" . }}',
   }),
-  fallback: member(templateText, 'Plain text for clients that cannot show the attachment, as in notifications.', {
+  fallback: member(templateText, 'Plain text for clients that cannot show the attachment, such as in notifications.', {
     initial: '{{ template "slack.default.fallback" . }}',
   }),
   callback_id: member(templateText, 'Identifies the message to the app that handles its buttons.', {
     initial: '{{ template "slack.default.callbackid" . }}',
   }),
-  icon_emoji: member(templateText, 'An emoji as the avatar of the sender: `:bell:`.', {
+  icon_emoji: member(templateText, 'An emoji for the sender’s avatar, such as `:bell:`.', {
     initial: '{{ template "slack.default.iconemoji" . }}',
   }),
-  icon_url: member(templateText, 'The URL of the avatar of the sender.', {
+  icon_url: member(templateText, 'The URL of the sender’s avatar.', {
     initial: '{{ template "slack.default.iconurl" . }}',
   }),
   image_url: member(templateText, 'The URL of an image inside the attachment.'),
@@ -109,13 +109,13 @@ const members = {
   actions: member(listOfEntries(action), 'Buttons below the attachment.'),
   update_message: member(
     boolean,
-    "Whether to update the group's first message instead of posting another one. If `channel` has changed, or if Slack refuses the update, a new message is posted. Requires a bot: `app_token`, or `api_url: https://slack.com/api/chat.postMessage` with its token as `http_config.authorization`.",
+    "Whether to update the group's first message instead of posting another one. If `channel` has changed, or Slack rejects the update, a new message is posted. Requires a bot: `app_token`, or `api_url: https://slack.com/api/chat.postMessage` with its token as `http_config.authorization`.",
     { always: true },
   ),
   // Alertmanager 0.35 also prints `false`, with which an older amtool cannot read the status.
   post_updates_to_thread: member(
     boolean,
-    'Whether to post later notifications of a group as replies to its first message. Requires a bot, too.',
+    'Whether to post a group’s later notifications as replies to its first message. Also requires a bot.',
   ),
   timeout: timeoutMember,
 } as const

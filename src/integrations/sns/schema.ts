@@ -13,10 +13,10 @@ import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 const sigv4 = object(
   'sigv4',
   {
-    region: member(text, 'The AWS region. Defaults to that of the environment or the profile.'),
+    region: member(text, 'The AWS region. Defaults to the environment’s or profile’s region.'),
     access_key: member(
       text,
-      'The ID of an access key. Without it, credentials come from the same sources as in AWS’s SDKs: environment, web identity token, profile, container, EC2 instance.',
+      'The access key ID. Without it, credentials come from the same sources as in AWS’s SDKs: environment, web identity token, profile, container, EC2 instance.',
     ),
     secret_key: member(secret, 'The secret access key.'),
     profile: member(text, 'The name of a profile in the shared credentials file.'),
@@ -41,7 +41,7 @@ const sigv4 = object(
 const members = {
   send_resolved: sendResolvedMember(true),
   http_config: httpConfigMember,
-  api_url: member(templateText, 'The URL of the SNS API. Defaults to the public endpoint of the region.'),
+  api_url: member(templateText, 'The SNS API URL. Defaults to the region’s public endpoint.'),
   sigv4: member(sigv4, 'Options for signing requests (AWS Signature Version 4).', { always: true }),
   topic_arn: member(templateText, 'The ARN of the topic that receives the message. FIFO topics are supported.'),
   phone_number: member(templateText, 'The phone number that receives a text message, in E.164 format.'),
@@ -51,7 +51,7 @@ const members = {
   }),
   message: member(
     templateText,
-    'The message. Truncated to 1600 bytes for phone numbers, and otherwise to 256 KiB with the attributes; it then has an attribute `truncated`.',
+    'The message. Truncated to 1600 bytes for phone numbers, and otherwise to 256 KiB including attributes; a truncated message has a `truncated` attribute.',
     { initial: '{{ template "sns.default.message" . }}' },
   ),
   attributes: member(

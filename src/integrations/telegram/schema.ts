@@ -16,24 +16,24 @@ export const defaultMessage = '{{ template "telegram.default.message" . }}'
 const members = {
   send_resolved: sendResolvedMember(true),
   http_config: httpConfigMember,
-  api_url: member(httpUrl, 'The URL of the Telegram Bot API. Defaults to `global.telegram_api_url`.', { always: true }),
-  bot_token: member(secret, 'The token of the bot. Defaults to `global.telegram_bot_token`.'),
+  api_url: member(httpUrl, 'The Telegram Bot API URL. Defaults to `global.telegram_api_url`.', { always: true }),
+  bot_token: member(secret, 'The bot token. Defaults to `global.telegram_bot_token`.'),
   bot_token_file: member(
     workingDirectoryPath,
     'A file that contains the token, read for each notification. Relative paths start at the working directory.',
   ),
-  chat_id: member(longInteger, 'The ID of the chat that receives the message. IDs of groups are negative.'),
+  chat_id: member(longInteger, 'The ID of the chat that receives the message. Group IDs are negative.'),
   chat_id_file: member(workingDirectoryPath, 'A file that contains the chat ID, read for each notification.'),
   message_thread_id: member(integer(), 'The ID of a topic in the chat.'),
   message: member(
     templateText,
-    'The message. Above 4096 visible characters, it leaves out whole alerts, and states the totals.',
+    'The message. If it exceeds 4096 visible characters, it omits whole alerts and states the totals.',
     { initial: defaultMessage },
   ),
   disable_notifications: member(boolean, 'Whether to send the message silently.'),
   parse_mode: member(
     text,
-    'The format of the message: `HTML`, `Markdown`, `MarkdownV2`, or empty for plain text. With `HTML`, values in the template are escaped.',
+    'The message format: `HTML`, `Markdown`, `MarkdownV2`, or empty for plain text. With `HTML`, values in the template are escaped.',
     { initial: 'HTML' },
   ),
   // Alertmanager 0.35 also prints `0s`, with which an older amtool cannot read the status.

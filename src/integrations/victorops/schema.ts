@@ -23,23 +23,23 @@ const reservedFields: readonly string[] = [
 const members = {
   send_resolved: sendResolvedMember(true),
   http_config: httpConfigMember,
-  api_key: member(secret, 'The API key of the REST endpoint. Defaults to `global.victorops_api_key`.'),
+  api_key: member(secret, 'The REST endpoint’s API key. Defaults to `global.victorops_api_key`.'),
   api_key_file: member(
     workingDirectoryPath,
     'A file that contains the key, read for each notification. Defaults to `global.victorops_api_key_file`.',
   ),
-  api_url: member(httpUrl, 'The URL of the REST endpoint. Defaults to `global.victorops_api_url`.', { always: true }),
+  api_url: member(httpUrl, 'The REST endpoint URL. Defaults to `global.victorops_api_url`.', { always: true }),
   routing_key: member(templateText, 'Selects the team that receives the incident.', { always: true }),
   message_type: member(
     templateText,
-    '`INFO`, `WARNING` or `CRITICAL`; any other value means `CRITICAL`. Resolved alerts are always a `RECOVERY`.',
+    '`INFO`, `WARNING` or `CRITICAL`; any other value means `CRITICAL`. Resolved alerts always use `RECOVERY`.',
     { initial: 'CRITICAL', always: true },
   ),
-  state_message: member(templateText, 'The description of the incident. Truncated to 20480 characters.', {
+  state_message: member(templateText, 'The incident description. Truncated to 20480 characters.', {
     initial: '{{ template "victorops.default.state_message" . }}',
     always: true,
   }),
-  entity_display_name: member(templateText, 'The title of the incident.', {
+  entity_display_name: member(templateText, 'The incident title.', {
     initial: '{{ template "victorops.default.entity_display_name" . }}',
     always: true,
   }),
@@ -47,7 +47,7 @@ const members = {
     initial: '{{ template "victorops.default.monitoring_tool" . }}',
     always: true,
   }),
-  custom_fields: member(mapOf(templateText), 'Further fields of the incident. Values are templates.'),
+  custom_fields: member(mapOf(templateText), 'Additional incident fields. Values are templates.'),
 } as const
 
 /**

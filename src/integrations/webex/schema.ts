@@ -10,10 +10,9 @@ const members = {
   send_resolved: sendResolvedMember(true),
   http_config: {
     ...httpConfigMember,
-    documentation:
-      'HTTP client options. Required, since it must contain the access token of the bot as `authorization`.',
+    documentation: 'HTTP client options. Required, since it must contain the bot’s access token as `authorization`.',
   },
-  api_url: member(httpUrl, 'The URL of the Webex API. Defaults to `global.webex_api_url`.'),
+  api_url: member(httpUrl, 'The Webex API URL. Defaults to `global.webex_api_url`.'),
   message: member(templateText, 'The message, in Markdown. Truncated to 7439 bytes.', {
     initial: '{{ template "webex.default.message" . }}',
   }),

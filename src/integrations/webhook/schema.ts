@@ -19,14 +19,14 @@ const response = object(
   {
     success: member(
       anyMap,
-      'Fields that the JSON of a successful response has, each with its value or a list of values, such as `errcode: 0`. Nested fields are written `a.b`.',
+      'JSON fields that a successful response must contain, each with a value or a list of values, such as `errcode: 0`. Write nested fields as `a.b`.',
     ),
-    success_text: member(text, 'A text that a successful response contains.'),
+    success_text: member(text, 'Text that a successful response must contain.'),
     retry: member(
       anyMap,
-      'Fields and values, as in `success`, by any of which a failure is temporary. Other failures are dead letters.',
+      'Fields and values, as in `success`. Any match marks a failure as temporary. Other failures become dead letters.',
     ),
-    retry_text: member(text, 'A text by which a failure is temporary, too.'),
+    retry_text: member(text, 'Text that also marks a failure as temporary.'),
   },
   {
     finish(value, report) {
@@ -53,7 +53,7 @@ const members = {
   http_config: httpConfigMember,
   url: member(
     templateUrl,
-    'The URL to which notifications are posted. The header `Idempotency-Key` is the same in every attempt to send a notification, so the webhook can ignore one that it has already received. Templates have it as `.IdempotencyKey`. `.ThreadKey` is the same from the first notification of a group until it has resolved.',
+    'The URL to post notifications to. The `Idempotency-Key` header is the same for every attempt to send a notification, so the webhook can ignore duplicates. Templates can read the key as `.IdempotencyKey`. `.ThreadKey` stays the same from a group’s first notification until the group has resolved.',
   ),
   url_file: member(
     workingDirectoryPath,
@@ -64,7 +64,7 @@ const members = {
   timeout: timeoutMember,
   payload: member(
     withTemplates(masked(optional(anyValue))),
-    'Replaces the standard payload. Any YAML value; its texts and keys are templates.',
+    'Replaces the standard payload. Any YAML value; its strings and keys are templates.',
   ),
   method: member(
     choice(['POST', 'PUT', 'PATCH', 'GET'] as const, { what: 'method of a webhook' }),
@@ -73,42 +73,42 @@ const members = {
   ),
   body: member(
     withTemplates(masked(optional(anyValue))),
-    'Replaces the standard payload. A text is a template, and is sent as it is rendered. A mapping or a list is sent as JSON; its texts are templates, and stay texts.',
+    'Replaces the standard payload. A string is a template and is sent as rendered. A mapping or list is sent as JSON; its strings are templates and remain strings.',
     extension,
   ),
   content_type: member(
     text,
-    'The header Content-Type. Defaults to the type of what is sent. With `text/html`, values in a `body` that is a text are escaped.',
+    'The Content-Type header. Defaults to the type of what is sent. With `text/html`, values in a string `body` are escaped.',
     extension,
   ),
   form: member(
     masked(mapOf(templateText)),
-    'Replaces the standard payload by a URL-encoded form. The values are templates.',
+    'Replaces the standard payload with a URL-encoded form. The values are templates.',
     extension,
   ),
   max_body_size: member(
     integer({ minimum: 0 }),
-    'The limit of the body in bytes. Above it, whole alerts are left out, and counted in `.TruncatedAlerts`; the texts of a single alert are shortened. 0 means no limit.',
+    'The maximum body size in bytes. Above this size, whole alerts are left out and counted in `.TruncatedAlerts`; a single alert’s text is shortened. 0 means no limit.',
     extension,
   ),
   signing_secret: member(
     secret,
-    'Signs each request. For the scheme `standard`: `whsec_` and a key in base64.',
+    'Signs each request. For the `standard` scheme: `whsec_` followed by a base64 key.',
     extension,
   ),
   signing_secret_file: member(
     workingDirectoryPath,
-    'A file that contains that secret, read for each notification.',
+    'A file that contains the signing secret, read for each notification.',
     extension,
   ),
   signing_scheme: member(
     choice(signingSchemes, { what: 'scheme of signatures' }),
-    'How requests are signed: `standard` in the headers of Standard Webhooks, `dingtalk` in the URL, or `feishu` in a `body` that is a mapping. Defaults to `standard`.',
+    'How requests are signed: `standard` in Standard Webhooks headers, `dingtalk` in the URL, or `feishu` in a `body` that is a mapping. Defaults to `standard`.',
     extension,
   ),
   response: member(
     optional(response),
-    'Conditions on a 2xx response, for services that report errors in its body. With the `signing_scheme` `dingtalk` or `feishu`, defaults to the codes of that service.',
+    'Conditions on a 2xx response, for services that report errors in its body. If `signing_scheme` is `dingtalk` or `feishu`, defaults to that service’s codes.',
     extension,
   ),
 } as const

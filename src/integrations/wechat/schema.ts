@@ -11,14 +11,14 @@ import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 const members = {
   send_resolved: sendResolvedMember(false),
   http_config: httpConfigMember,
-  api_secret: member(secret, 'The secret of the application. Defaults to `global.wechat_api_secret`. A template.'),
+  api_secret: member(secret, 'The application secret. Defaults to `global.wechat_api_secret`. A template.'),
   api_secret_file: member(
     workingDirectoryPath,
     'A file that contains the secret, read before fetching an access token. Relative paths start at the working directory.',
   ),
-  corp_id: member(templateText, 'The ID of the corporation. Defaults to `global.wechat_api_corp_id`.'),
+  corp_id: member(templateText, 'The corporation ID. Defaults to `global.wechat_api_corp_id`.'),
   message: member(templateText, 'The message.', { initial: '{{ template "wechat.default.message" . }}' }),
-  api_url: member(httpUrl, 'The URL of the WeCom API. Defaults to `global.wechat_api_url`.'),
+  api_url: member(httpUrl, 'The WeCom API URL. Defaults to `global.wechat_api_url`.'),
   to_user: member(templateText, 'The users that receive the message, separated by `|`, or `@all`.', {
     initial: '{{ template "wechat.default.to_user" . }}',
   }),
@@ -28,10 +28,10 @@ const members = {
   to_tag: member(templateText, 'The tags whose members receive the message, separated by `|`.', {
     initial: '{{ template "wechat.default.to_tag" . }}',
   }),
-  agent_id: member(templateText, 'The agent ID of the application.', {
+  agent_id: member(templateText, 'The application’s agent ID.', {
     initial: '{{ template "wechat.default.agent_id" . }}',
   }),
-  message_type: member(text, 'The format of the message: `text` or `markdown`. Defaults to `text`.'),
+  message_type: member(text, 'The message format: `text` or `markdown`. Defaults to `text`.'),
 } as const
 
 /**

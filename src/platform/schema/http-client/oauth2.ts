@@ -21,24 +21,21 @@ const members = {
   client_secret: member(secret, 'Client secret.'),
   client_secret_file: member(filePath, 'File with the client secret, read for each token request.'),
   client_secret_ref: member(text, secretReference),
-  client_certificate_key_id: member(text, 'Key ID (`kid`) in the header of the JWT.'),
+  client_certificate_key_id: member(text, 'Key ID (`kid`) in the JWT header.'),
   client_certificate_key: member(secret, 'Private key (PEM) that signs the JWT.'),
   client_certificate_key_file: member(workingDirectoryPath, 'File with the private key.'),
   client_certificate_key_ref: member(text, secretReference),
   grant_type: member(text, `\`client_credentials\` (default) or \`${jwtBearerGrant}\`.`),
-  signature_algorithm: member(
-    text,
-    'Signature algorithm of the JWT: `RS256`, `RS384` or `RS512`. Defaults to `RS256`.',
-  ),
+  signature_algorithm: member(text, 'JWT signature algorithm: `RS256`, `RS384` or `RS512`. Defaults to `RS256`.'),
   iss: member(text, 'Issuer (`iss`) of the JWT. Defaults to `client_id`.'),
   audience: member(text, 'Audience (`aud`) of the JWT. Defaults to `token_url`.'),
-  claims: member(masked(anyMap), 'Additional claims of the JWT.'),
+  claims: member(masked(anyMap), 'Additional JWT claims.'),
   scopes: member(listOrEmpty(text), 'Scopes to request.'),
   token_url: member(masked(text), 'URL of the token endpoint.'),
-  endpoint_params: member(masked(mapOf(text)), 'Additional parameters of token requests.'),
+  endpoint_params: member(masked(mapOf(text)), 'Additional parameters for token requests.'),
   tls_config: member(
     tlsConfig,
-    'TLS settings of the connection to `token_url`. Those of the receiver do not apply to it.',
+    'TLS settings for the connection to `token_url`. The receiver’s TLS settings do not apply here.',
   ),
   ...proxyMembers,
 } as const
@@ -63,8 +60,8 @@ export const xoauth2 = object(
   'auth_xoauth2',
   {
     ...members,
-    refresh_token: member(secret, 'Refresh token, for services that act for a user, such as Gmail.'),
-    refresh_token_file: member(filePath, 'File with the refresh token, read for each mail.'),
+    refresh_token: member(secret, 'Refresh token, for services that act on a user’s behalf, such as Gmail.'),
+    refresh_token_file: member(filePath, 'File with the refresh token, read for each email.'),
   },
   {
     finish(value, report) {

@@ -9,7 +9,7 @@ import { secret, text } from '../fields/text-fields.ts'
 import { proxyUrl } from '../fields/url-fields.ts'
 
 export const proxyMembers = {
-  proxy_url: member(proxyUrl, 'URL of the proxy.'),
+  proxy_url: member(proxyUrl, 'Proxy URL.'),
   no_proxy: member(
     text,
     'Comma-separated hosts, domains, IP addresses and CIDR ranges to connect to without the proxy.',

@@ -11,28 +11,22 @@ import { checkOnlyOne, countSet } from '../only-one.ts'
 export const tlsVersions = ['TLS10', 'TLS11', 'TLS12', 'TLS13'] as const
 
 /** The description of all keys that end in `_ref`. */
-export const secretReference = 'Not supported: it needs a secret manager.'
+export const secretReference = 'Not supported: requires a secret manager.'
 
 function tlsConfigWith(path: Field<string>) {
   return object(
     'tls_config',
     {
-      ca: member(
-        masked(text),
-        'Certificates (PEM) of the authorities that are trusted to sign the server certificate.',
-      ),
+      ca: member(masked(text), 'Certificates (PEM) of the authorities trusted to sign the server certificate.'),
       cert: member(masked(text), 'Client certificate (PEM).'),
       key: member(secret, 'Private key (PEM) of the client certificate.'),
-      ca_file: member(path, 'File with the certificates of `ca`, read for each connection.'),
+      ca_file: member(path, 'File with the `ca` certificates, read for each connection.'),
       cert_file: member(path, 'File with the client certificate, read for each connection.'),
       key_file: member(path, 'File with the private key, read for each connection.'),
       ca_ref: member(text, secretReference),
       cert_ref: member(text, secretReference),
       key_ref: member(text, secretReference),
-      server_name: member(
-        text,
-        'Name that the server certificate has to be valid for. Defaults to the host of the URL.',
-      ),
+      server_name: member(text, 'Name that the server certificate must be valid for. Defaults to the URL’s host.'),
       insecure_skip_verify: member(boolean, 'Do not verify the server certificate.', { always: true }),
       min_version: member(choice(tlsVersions, { what: 'TLS version' }), 'Minimum TLS version.'),
       max_version: member(choice(tlsVersions, { what: 'TLS version' }), 'Maximum TLS version.'),

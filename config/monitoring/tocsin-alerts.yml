@@ -162,7 +162,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Tocsin has restarted more than three times in an hour{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
-          description: Check its memory limit and the end of its log.
+          description: Check the end of its log, and its memory limit.
       - alert: TocsinNotificationsSlow
         expr: (histogram_quantile(0.9, sum by (job, instance, integration, le) (rate(alertmanager_notification_latency_seconds_bucket[10m]))) > 10 unless histogram_quantile(0.9, sum by (job, instance, integration, le) (rate(alertmanager_notification_latency_seconds_bucket[2m]))) <= 10) and on (job, instance) tocsin_build_info
         for: 15m

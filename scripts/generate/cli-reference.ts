@@ -55,7 +55,7 @@ tocsin --completion-script-fish > ~/.config/fish/completions/tocsin.fish
 - \`{a="b",c="d"}\` and \`DiskFull{a="b"}\` are two matchers each, not an alert name. \`tocsin\` rejects any other name containing \`=\`, \`~\` or \`{\`, and \`amtool\` warns about it. Other warnings about matchers are not printed.
 - \`silence import\` checks the whole file before it creates the first silence.
 - A flag without its value is always an error.
-- Relative paths in the \`--http.config.file\` file are relative to its folder, not to the parent folder.
+- Relative paths in the file given by \`--http.config.file\` are relative to that file's folder, not to the parent folder.
 - \`--help-long\` and \`--help-man\` do not exist.
 `
 }

@@ -119,7 +119,7 @@ export const dataMeanings: readonly { title: string; type: GoType; meanings: Rea
 
 /** The generator runs each example, so its result must not depend on the time. */
 export const functionMeanings: Readonly<Record<string, readonly [meaning: string, example?: string]>> = {
-  and: ['The first argument that is empty or false, or the last argument if none is.', 'and "a" "b"'],
+  and: ['The first argument that is empty or false. If there is none, the last argument.', 'and "a" "b"'],
   or: ['The first argument that is not empty or false. Use it for a default value.', 'or "" "unknown"'],
   default: [
     own('The second argument, or the first if the second is empty, as in `.Labels.team | default "ops"`.'),

@@ -12,7 +12,7 @@ export function webConfigReference(): string {
     '<!-- Written by `npm run generate` from the fields in src/api/identity/schema. -->',
     '# The web configuration',
     '',
-    'The keys that Tocsin adds to the `--web.config.file` file. [The guide](../guides/security.md) has examples. `http_config` works like',
+    'The keys that Tocsin adds to the file given by `--web.config.file`. [The guide](../guides/security.md) has examples. `http_config` works like',
     '[that of receivers](receivers.md#http_config), except that redirects are never followed.',
     '',
     '## tocsin',

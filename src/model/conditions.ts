@@ -171,7 +171,7 @@ export const outsideConditions = {
   TocsinRestartsOften: {
     severity: 'warning',
     summary: 'Tocsin has restarted more than three times in an hour',
-    advice: 'Check its memory limit and the end of its log.',
+    advice: 'Check the end of its log, and its memory limit.',
     expr: ofTocsin('changes(process_start_time_seconds[1h]) > 3 and time() - process_start_time_seconds < 1200'),
   },
   TocsinNotificationsSlow: {

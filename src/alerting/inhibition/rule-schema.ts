@@ -14,7 +14,7 @@ import { type Decoded, initialValues, object } from '../../platform/schema/field
 import { text } from '../../platform/schema/fields/text-fields.ts'
 
 const members = {
-  name: member(text, "The rule's name, as written by the event recorder."),
+  name: member(text, "A name for the rule, shown in the event recorder's output."),
   source_match: member(matchMap, 'Label values that a source alert must have.', {
     deprecated: 'use source_matchers',
   }),

@@ -75,12 +75,12 @@ const membersAfterRoutes = {
   ),
   notify_resolved_when_muted: member(
     optional(boolean),
-    'Whether to send a resolved notification for an alert that is silenced, inhibited or muted, if the receiver was notified while it was firing. Inherited. Defaults to `false`.',
+    'Whether to send a resolved notification for an alert that is silenced, inhibited or muted, if the receiver was notified of that alert while it was firing. Inherited. Defaults to `false`.',
     { isExtension: true },
   ),
   escalate: member(
     escalationSteps,
-    'Additional receivers to notify if no one acknowledges the alerts in time. Inherited; `[]` turns it off.',
+    'Additional receivers to notify if no one acknowledges an alert in time. Inherited; `[]` turns it off.',
     { isExtension: true },
   ),
   labels: member(

@@ -89,7 +89,7 @@ export const serverFlags = {
     aliases: ['silences.max-per-silence-bytes'],
     help: 'Maximum size of a silence in bytes. No limit if zero or negative. Also accepted as --silences.max-per-silence-bytes.',
   }),
-  'log.silences': toggle({ help: 'Log when a silence is created, changes or expires.' }),
+  'log.silences': toggle({ help: 'Log when a silence is created or changed, or when it expires.' }),
   'alerts.gc-interval': duration({
     default: `${storeDefaults.alertGcInterval / minute}m`,
     positive: true,
@@ -107,7 +107,7 @@ export const serverFlags = {
   }),
   'dispatch.start-delay': duration({
     default: '0s',
-    help: 'Minimum delay between startup and the first notification. No alerts time out during this delay. With 0s, new alerts trigger notifications immediately, and stored Prometheus alerts wait to be resent (see Downtime in docs/reference/operation.md); any other value replaces that wait.',
+    help: 'Minimum delay between startup and the first notification. No alerts time out during this delay. With 0s, new alerts trigger notifications immediately, and stored alerts from Prometheus wait until it resends them (see Downtime in docs/reference/operation.md); any other value replaces that wait.',
   }),
   'web.systemd-socket': toggle({
     help: 'Listen on sockets passed by systemd (socket activation) instead of --web.listen-address.',
@@ -148,7 +148,7 @@ export const serverFlags = {
   }),
   'web.views-file': text({
     default: '',
-    help: 'Path to a file of Alerts tab views for all users. Reloaded when it changes. (Tocsin only)',
+    help: 'Path to a file of views that everyone sees on the Alerts tab. Reloaded when it changes. (Tocsin only)',
   }),
   'receiver-test.allow': texts({
     placeholder: 'ADDRESS',

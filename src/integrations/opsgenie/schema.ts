@@ -17,14 +17,14 @@ const responderTypes: readonly string[] = ['team', 'teams', 'user', 'escalation'
 const responder = object('a responder', {
   id: member(templateText, 'The responder’s ID.'),
   name: member(templateText, 'The responder’s name. For the `teams` type, a comma-separated list of names.'),
-  username: member(templateText, 'The user’s username.'),
+  username: member(templateText, 'The username, if the responder is a user.'),
   type: member(templateText, '`team`, `teams`, `user`, `escalation` or `schedule`.'),
 })
 
 const members = {
   send_resolved: sendResolvedMember(true, 'Whether to close the Opsgenie alert when all alerts have resolved.'),
   http_config: httpConfigMember,
-  api_key: member(secret, 'An API integration’s key. Defaults to `global.opsgenie_api_key`. A template.'),
+  api_key: member(secret, 'The key of an API integration. Defaults to `global.opsgenie_api_key`. A template.'),
   api_key_file: member(
     workingDirectoryPath,
     'A file that contains the key, read for each notification. Defaults to `global.opsgenie_api_key_file`.',

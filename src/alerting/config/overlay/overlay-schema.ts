@@ -59,7 +59,7 @@ export const overlayFile = object('the overlay', {
   ),
   web: member(
     opaque,
-    'Who may use the server: `tocsin`, `basic_auth_users` and `basic_auth_excluded_paths`, as in the --web.config.file file.',
+    'Who may use the server: `tocsin`, `basic_auth_users` and `basic_auth_excluded_paths`, as in the file given by --web.config.file.',
   ),
   ...extensions.file,
 })

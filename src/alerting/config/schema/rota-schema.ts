@@ -18,7 +18,7 @@ const maxNotices = 10
 const rotationMembers = {
   from: member(text, "When the first member's turn begins, in the rota's `location`, such as `2027-01-04 09:00`."),
   every: member(duration, 'How long each shift lasts in local clock time, such as `7d` or `12h`.'),
-  receivers: member(listOrEmpty(text), 'The members, in turn order. A name may appear more than once.', {
+  receivers: member(listOrEmpty(text), 'The members, in the order they take turns. A name may appear more than once.', {
     flow: true,
   }),
 }
@@ -69,9 +69,12 @@ const rotaMembers = {
   ),
   next_in: member(
     text,
-    'Another rota, used instead of `rotations`. Pages the next member of that rota who is not on call there.',
+    'The name of another rota, used instead of `rotations`. This rota pages the next member of that rota who is not on call there.',
   ),
-  notices: member(listOfEntries(notice), 'Who is notified when a shift begins, including through an override.'),
+  notices: member(
+    listOfEntries(notice),
+    'Who is notified when a shift begins, including a shift that results from an override.',
+  ),
 }
 
 export type DecodedRota = Decoded<typeof rotaMembers>

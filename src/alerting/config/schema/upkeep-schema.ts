@@ -16,7 +16,7 @@ export type SilenceEvent = (typeof events)[number]
 export const silenceDefaults = object('silence_defaults', {
   expire_when_idle: member(
     duration,
-    'Expires a silence when no alert has matched it for this long. Does not apply to scheduled silences.',
+    'Expires a silence when no alert has matched it for this long. Does not apply to silences created by a schedule.',
   ),
   renotify: member(boolean, 'Whether to notify again about alerts still firing when their silence ends.'),
 })

@@ -33,7 +33,9 @@ export const oidc = object(
     groups_claim: member(text, "The claim containing the user's groups. Use dots for nested claims.", {
       initial: 'groups',
     }),
-    provider_logout: member(boolean, "Whether logging out also redirects to the provider's logout.", { initial: true }),
+    provider_logout: member(boolean, "Whether logging out also redirects to the provider's logout page.", {
+      initial: true,
+    }),
     http_config: member(optional(httpClient), 'TLS and proxy settings for requests to the provider.'),
     session_secret: member(secret, 'Cookie secrets, one per line. The first is used for signing; all are accepted.'),
     session_secret_file: member(secretFile, 'A file containing these secrets.'),

@@ -35,11 +35,11 @@ const add = defineCommand({
     duration: duration({
       short: 'd',
       default: '0s',
-      help: 'Duration, such as 30m or 4h. By default, follows acknowledgement_defaults, or lasts until the alert resolves.',
+      help: 'Duration, such as 30m or 4h. By default, as set in acknowledgement_defaults, or else until the alert resolves.',
     }),
     end: text({ placeholder: 'TIME', help: 'End time, such as `2026-01-31T03:00:00Z`. Overrides --duration.' }),
     group: toggle({
-      help: 'Also cover alerts that join the same groups, unless they are more severe. Requires an end time.',
+      help: 'Also cover alerts that join the same groups, unless the new alerts are more severe. Requires an end time.',
     }),
   },
   run: async ({ flags, operands, io }) => {

@@ -18,7 +18,7 @@ const takesIds = { operandName: 'ids', maxOperands: Number.POSITIVE_INFINITY, fl
 const query = defineCommand({
   name: 'query',
   isDefault: true,
-  summary: 'List undelivered notifications and why they were not delivered.',
+  summary: 'List undelivered notifications, with the reason for each.',
   flags: { quiet: toggle({ short: 'q', help: 'Print only the ids.' }) },
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })

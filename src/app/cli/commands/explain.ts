@@ -15,8 +15,8 @@ export const explain = defineCommand({
   details: `  tocsin explain 6bc9f93b02613edd          the alert with this fingerprint
   tocsin explain DiskFull instance=~db-.*  alerts with this name and these labels
 
-If no matching alert is firing, explains the last five that resolved. If there are none, lists the closest matches
-and shows what would happen to an alert with these labels.`,
+If no matching alert is firing, the command explains the last five that resolved. If there are none, it lists
+the closest matches and shows what would happen to an alert with these labels.`,
   operandName: 'fingerprint or matchers',
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {

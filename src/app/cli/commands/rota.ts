@@ -15,7 +15,7 @@ import { singleLine } from './single-line.ts'
 export const rota = defineCommand({
   name: 'rota',
   summary: 'Print who is on call, now and in the coming weeks.',
-  details: `Name a rota, or a member to see only their shifts. By default, all rotas are printed.
+  details: `Name a rota or a member to see only those shifts. By default, all rotas are printed.
 
   tocsin rota primary --from=2027-03-01 --to=2027-04-01 --hours`,
   operandName: 'receiver',

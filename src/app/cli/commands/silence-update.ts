@@ -13,7 +13,7 @@ import { checkPeriod, endOfSilence } from '../silence-period.ts'
 
 export const silenceUpdate = defineCommand({
   name: 'update',
-  summary: "Change silences' times or comments.",
+  summary: 'Change the times or comments of silences.',
   details: `  tocsin silence update 0f2a4c1e-8d39-4c52-9a0e-6f1f3b7a52d1 --duration=8h`,
   operandName: 'ids',
   maxOperands: Number.POSITIVE_INFINITY,

@@ -44,6 +44,6 @@ export function checkRotas(
     if (path.length > 2) return undefined
     return other === undefined
       ? [`there is no receiver "${name}"`, suggest(name)]
-      : [`"${name}" is not a rota`, 'Use a receiver with a rota key.']
+      : [`"${name}" is not a rota`, 'Use a receiver that has a `rota` key.']
   }
 }

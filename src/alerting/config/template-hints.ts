@@ -104,7 +104,7 @@ function functionHint(name: string, known: readonly string[]): string {
 
 function fieldHint(field: string, type: string): string {
   const isAlert = type === 'Alert'
-  if (isAlert && notificationFields.includes(field)) return `Inside range, write $.${field}.`
+  if (isAlert && notificationFields.includes(field)) return `Inside {{ range }}, write $.${field}.`
   if (!isAlert && ['Labels', 'Annotations'].includes(field)) {
     return `Write .Common${field}, or {{ range .Alerts }}{{ .${field} }}{{ end }}.`
   }

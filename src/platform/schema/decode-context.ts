@@ -143,7 +143,7 @@ export class DecodeContext {
     this.#aliases.count(node)
     if (node.kind === 'alias') return this.#aliases.follow(node, (target) => this.keyText(target))
     if (node.kind === 'scalar') return scalarText(node, this.diagnostics)
-    this.diagnostics.report(node, 'a key has to be a string', 'Use a key name.')
+    this.diagnostics.report(node, 'a key has to be a string', 'Use a plain name as the key.')
     return undefined
   }
 

@@ -187,7 +187,7 @@ export class Diagnostics {
     return {
       range: { start: offset + from + index, end: offset + from + index + 1 },
       message: `this is ${code === '00A0' ? 'a no-break space' : 'a special space'} (U+${code}), which YAML does not take for a blank`,
-      hint: 'Replace these spaces with ordinary ones. Text pasted from a web page or chat often contains them.',
+      hint: 'Replace it, and any others like it, with an ordinary space. Text pasted from a web page or chat often contains them.',
     }
   }
 

@@ -50,7 +50,7 @@ export function missingLinks(
     .map((entry) => {
       const [option = 'message', markup = 'Acknowledge: {{ . }}'] = messages[entry.name] ?? []
       return {
-        message: `messages from ${integrationLabel(entry)} have no acknowledgement link, because its templates do not print one`,
+        message: `messages sent via ${integrationLabel(entry)} have no acknowledgement link, because its templates do not print one`,
         hint: `Add this to its ${option}: {{ with .AcknowledgeURL }}${markup}{{ end }}`,
       }
     })

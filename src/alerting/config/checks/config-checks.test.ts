@@ -114,8 +114,8 @@ receivers:
   [
     'copies for others than the recipients',
     inEmail(`to: a@x, headers: {cc: 'a@x, b@x', BCC: c@x}`),
-    expect.stringContaining('an address in the Cc header is not in `to`'),
-    expect.stringContaining('an address in the Bcc header is not in `to`'),
+    expect.stringContaining('an address in the Cc header receives no email'),
+    expect.stringContaining('an address in the Bcc header receives no email'),
   ],
   ...['a@x; b@x', 'a@x b@x', 'a@x;b@x;'].map(
     (to): Row => [
@@ -124,7 +124,7 @@ receivers:
       '2:74: every email fails, because this is not a list of addresses. Separate the addresses with commas: a@x, b@x',
     ],
   ),
-  ['a recipient that is only a name', inEmail('to: ops'), expect.stringContaining('Use the format a@example.org')],
+  ['a recipient that is only a name', inEmail('to: ops'), expect.stringContaining('Use one or more email addresses')],
   ['recipients with names, and a group', inEmail(`to: '"A; B" <a@x>, ops: b@x, c@x;'`)],
   [
     'a global sender that is only a name, and a port that is none',
@@ -161,7 +161,7 @@ receivers:
   [
     'template files that do not exist',
     `${base}templates: ['*.tmpl', 'x/*.tmpl']\n`,
-    '4:23: no file matches x/*.tmpl. Paths are relative to the folder containing the configuration file. ** for subfolders is not supported.',
+    '4:23: no file matches x/*.tmpl. Paths are relative to the folder containing the configuration file. Matching subfolders with ** is not supported.',
   ],
   [
     'a receiver without a route',
@@ -336,7 +336,7 @@ const templates: readonly Row[] = [
   [
     'common labels inside of an alert',
     inSlack('"{{ range .Alerts }}{{ .CommonLabels.x }}{{ end }}"'),
-    `7:35: this template fails: can't evaluate field CommonLabels in type template.Alert. Inside range, write $.CommonLabels.`,
+    `7:35: this template fails: can't evaluate field CommonLabels in type template.Alert. Inside {{ range }}, write $.CommonLabels.`,
   ],
   [
     'a field in lower case',

@@ -97,7 +97,7 @@ export async function* checkTemplatePatterns(checked: CheckedConfig): AsyncGener
     yield {
       range: context.positionOfItem(decoded, 'templates', index).range,
       message: `no file matches ${pattern}`,
-      hint: 'Paths are relative to the folder containing the configuration file. ** for subfolders is not supported.',
+      hint: 'Paths are relative to the folder containing the configuration file. Matching subfolders with ** is not supported.',
     }
   }
 }

@@ -17,7 +17,7 @@ export function* checkCopies({ decoded, context }: CheckedConfig): Generator<Fin
       if (recipients === undefined || copies?.every((address) => recipients.includes(address))) continue
       yield {
         range: context.positionOfKey(email, 'headers').range,
-        message: `an address in the ${name} header is not in \`to\`, so it receives no email`,
+        message: `an address in the ${name} header receives no email, because it is not in \`to\``,
         hint:
           name === 'Cc'
             ? 'Add the address to `to`. A header only changes what the email shows.'

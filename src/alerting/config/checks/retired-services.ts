@@ -23,7 +23,7 @@ const retired: readonly (Omit<Finding, 'range'> & { readonly hosts: RegExp })[] 
     // https://support.atlassian.com/opsgenie/docs/what-happens-when-opsgenie-is-turned-off/
     hosts: /^api(?:\.eu)?\.opsgenie\.com$/,
     message: 'Opsgenie shuts down on 2027-04-05',
-    hint: 'Move to Jira Service Management, and set api_url: https://api.atlassian.com/jsm/ops/integration/ with its integration key.',
+    hint: 'Move to Jira Service Management. Set api_url: https://api.atlassian.com/jsm/ops/integration/ and use the key of your integration there.',
   },
 ]
 

@@ -46,7 +46,7 @@ export function* checkIgnoredIntervals(checked: CheckedConfig): Generator<Findin
     yield {
       range: checked.context.positionOf(written, key).range,
       message: `the child routes do not inherit these ${key}, and notify regardless of them`,
-      hint: 'Repeat them on each child route that should follow them.',
+      hint: 'Repeat them on each child route that needs them.',
     }
   }
 }

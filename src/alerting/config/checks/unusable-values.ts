@@ -106,7 +106,7 @@ function recipientsProblem(text: string): Problem | undefined {
     message: 'every email fails, because this is not a list of addresses',
     hint: mended
       ? `Separate the addresses with commas: ${mended}`
-      : 'Use the format a@example.org, Name <b@example.org>.',
+      : 'Use one or more email addresses, such as "a@example.org, Name <b@example.org>".',
   }
 }
 

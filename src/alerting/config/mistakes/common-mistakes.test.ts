@@ -398,12 +398,12 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'an invalid regular expression',
       root(`routes: [{matchers: ['a=~"*x"']}]`),
-      '4:24: error parsing regexp: missing argument to repetition operator: `*`. Use .* to match any text. The syntax is RE2, which does not support lookaround or backreferences.',
+      '4:24: error parsing regexp: missing argument to repetition operator: `*`. Use .* to match any text. Patterns use RE2 syntax, which does not support lookaround or backreferences.',
     ],
     [
       'a lookahead',
       root(`routes: [{matchers: ['a=~"(?!x).*"']}]`),
-      '4:24: error parsing regexp: invalid or unsupported Perl syntax: `(?!`. Use .* to match any text. The syntax is RE2, which does not support lookaround or backreferences.',
+      '4:24: error parsing regexp: invalid or unsupported Perl syntax: `(?!`. Use .* to match any text. Patterns use RE2 syntax, which does not support lookaround or backreferences.',
     ],
     [
       'a list of values',

@@ -36,7 +36,7 @@ export function boundedGlobals(entry: object, globals: GlobalConfig, context: De
   if (!choosesDestination) return globals
   if (missesLogin(entry, globals, context)) {
     const hint =
-      'It specifies its own server or connection settings. Remove them, or add credentials if the server requires them.'
+      'It specifies its own server or connection settings. Remove those settings, or add credentials if the server requires any.'
     context.diagnostics.warn(context.positionOf(entry), 'this entry does not inherit the login from global', hint)
   }
   return withoutCredentials(globals)

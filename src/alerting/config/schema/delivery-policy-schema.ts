@@ -57,7 +57,11 @@ export function checkFallbackAfter(
   if (fallback === '')
     report('fallback_after', 'fallback_after needs a fallback', 'Add fallback with the name of a receiver.')
   else if (fallbackAfter < second)
-    report('fallback_after', 'fallback_after must be at least 1s', 'Give the receiver time to respond, such as 2m.')
+    report(
+      'fallback_after',
+      'fallback_after must be at least 1s',
+      'Use a value such as 2m, so the receiver has time to respond.',
+    )
 }
 
 /** Returns the fallback and the rate limit, with their defaults. */

@@ -26,7 +26,7 @@ const rotationMembers = {
 const rotation = object('a rotation', rotationMembers, {
   finish(value, report) {
     if (parseLocalTime(value.from, Location.utc) === undefined)
-      report('from', 'a rotation needs the time at which it begins', "Use the format '2027-01-04 09:00'.")
+      report('from', 'a rotation needs the time at which it begins', "Use a date and time, such as '2027-01-04 09:00'.")
     if (value.every < second || value.every > 365 * day)
       report('every', 'the length of a shift must be from 1s to 1y', 'Set every, such as 7d.')
     if (value.receivers.length === 0 || value.receivers.length > maxEntries || value.receivers.includes(''))

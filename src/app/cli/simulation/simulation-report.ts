@@ -19,7 +19,7 @@ const caveats = {
   'receivers failed': 'Receivers failed during this period. In the simulation, they accept everything immediately.',
   cluster:
     'Notifications sent by other replicas while this one was down or disconnected are not in this history, and count as added.',
-  'older alerts': 'Some alerts were already firing before the replay starts. Their notification times may differ.',
+  'older alerts': 'Some alerts were already firing before the replayed period. Their notification times may differ.',
 }
 
 /** The summary, and then the differences from the most to the least important. */

@@ -113,7 +113,7 @@ function* checkUnits({ expectNone, silences, outages }: ConfigTest): Generator<M
       yield [
         item,
         key,
-        `${period}ms means ${period} milliseconds`,
+        `${period}ms is only ${period} milliseconds`,
         `Write ${period}m for minutes, or ${period}s for seconds.`,
       ]
   }
@@ -145,7 +145,7 @@ function* checkLabels({ alerts }: ConfigTest, configs: readonly Config[]): Gener
               `the value ${JSON.stringify(value)}`,
               values.includes(value) ? undefined : values.find((each) => isSlipInValue(value, each)),
             ]
-      if (meant !== undefined) yield [alert, 'labels', `no route checks for ${what}`, `Did you mean "${meant}"?`]
+      if (meant !== undefined) yield [alert, 'labels', `no route has a matcher for ${what}`, `Did you mean "${meant}"?`]
     }
   }
 }

@@ -46,7 +46,7 @@ export function* checkEvents(test: ConfigTest, configs: readonly Config[], start
     yield [
       each,
       undefined,
-      'this acknowledgement matches no alert firing at that time',
+      'no matching alert is firing at the time of this acknowledgement',
       `Correct its matchers or its \`at\`. ${countsFromStart}`,
     ]
   yield* checkOverrides(test, configs, start)

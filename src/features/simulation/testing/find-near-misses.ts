@@ -28,7 +28,7 @@ async function* nearMissesIn(notification: TestNotification, excluded: Expectati
     const values = valuesAt(fields, path)
     // A pattern that matches any text says that the field is absent.
     if (values.length === 0 && !matches('0') && notification.names.some(matches))
-      yield `expect_none names the field ${JSON.stringify(path)}, which a message from ${notification.attempt.integration.name} does not have. Use \`contains\` to search all fields.`
+      yield `expect_none names the field ${JSON.stringify(path)}, which is missing from a message sent via ${notification.attempt.integration.name}. Use \`contains\` to search all fields.`
     if (!/^\/.*\/$/s.test(source) && !values.some(matches) && values.some((value) => hasWords(value, source)))
       yield `expect_none compares the whole of ${path} with ${JSON.stringify(source)}, which is only part of it, or is written differently. Use /…/ to match part of it, or /^…$/ to match all of it.`
   }
@@ -40,7 +40,7 @@ async function* nearMissesIn(notification: TestNotification, excluded: Expectati
     } else if (labels.some(([name, value]) => asWords(`${name} ${value}`) === asWords(part)))
       yield `${quoted} is a label on an alert that is sent, but the message formats it differently. Use \`text\`, or \`alerts\`.`
     else if ([...fields].some(([path, value]) => asWords(`${namesIn(path).at(-1)} ${value}`) === asWords(part)))
-      yield `${quoted} is a message field and its value, which \`contains\` cannot find. Use \`text\`.`
+      yield `${quoted} combines the name and value of a message field, so \`contains\` cannot find it. Use \`text\`.`
     else if (isLoosely(part) && fields.values().some((value) => hasWords(value, part)))
       yield `a message has the words of ${quoted}, but \`contains\` searches for the exact text, including case and punctuation. Write it exactly as sent, or use a /regular expression/ in \`text\`.`
   }

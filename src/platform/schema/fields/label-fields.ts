@@ -160,7 +160,7 @@ const matcherList: Field<readonly Matcher[]> = {
         node,
         `${(error as Error).message}`,
         /^error parsing regexp/.test((error as Error).message)
-          ? 'Use .* to match any text. The syntax is RE2, which does not support lookaround or backreferences.'
+          ? 'Use .* to match any text. Patterns use RE2 syntax, which does not support lookaround or backreferences.'
           : 'Use a label, an operator (=, !=, =~, !~) and a value, such as severity="critical".',
       )
       return []

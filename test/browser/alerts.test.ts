@@ -418,7 +418,7 @@ test('while alerts are being rejected, neither the page nor the wall says that a
   using _ = setInterval(() => void rejecting.router.post('/api/v1/alerts', []).catch(() => undefined), 1000)
   await using list = await rejecting.open('/alerts')
   await using wall = await rejecting.open('/wall')
-  await list.page.getByRole('heading', { name: 'Alerts are not getting through' }).waitFor()
+  await list.page.getByRole('heading', { name: 'Alerts are not reaching Tocsin' }).waitFor()
   await wall.page.getByText('alerts are being rejected').waitFor()
   for (const { page } of [list, wall]) expect(await page.getByText('All quiet').count()).toBe(0)
 })

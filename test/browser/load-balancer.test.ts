@@ -97,7 +97,7 @@ test('History shows what was sent, or names the instance that has it', async () 
   restore.adopt(proxy.targets, (targets) => Object.assign(proxy, { targets }))
   proxy.targets = proxy.targets.filter((_, index) => (index === 0) !== (atFirst[0]?.hasPayload === true))
   await last?.getByRole('button', { expanded: false }).last().click()
-  await page.getByText(/^Only replica \S+ has the sent content/).waitFor()
+  await page.getByText(/^Only replica \S+ has a copy of what was sent/).waitFor()
 })
 
 test('a silence is made, extended and expired', async () => {

@@ -120,7 +120,7 @@ test('a logout at the provider ends the session, and a login in another tab save
   await tab.getByText('Leave the provider').click()
   await tab.getByText('Goodbye').waitFor()
   await submit(page).click()
-  await page.getByText('Your session has expired. Sign in using another tab').waitFor()
+  await page.getByText('Your session has expired. Open a new tab to sign in').waitFor()
   await tab.goto(url, { waitUntil: 'commit' })
   await enterName(tab, 'root')
   await account(tab).waitFor()

@@ -326,7 +326,7 @@ describe('an existing silence', () => {
 
 describe('failures', () => {
   test.each([
-    [{ status: 401, body: '' }, /Your session has expired.*Sign in using another tab.*Your input has been kept/],
+    [{ status: 401, body: '' }, /Your session has expired.*Open a new tab to sign in.*Your input has been kept/],
     [{ status: 500, body: '"disk full"' }, /The server could not store the change: disk full/],
     [
       { status: 400, body: '"invalid silence: too large"' },

@@ -111,7 +111,7 @@ test('after a search for a host, one click covers all of its alerts and keeps th
   await areSilenced(on('win-1.corp:9182', 'Cpu'), on('win-12.corp:9182', 'Cpu'))
   await using opened = await fixture.open('/alerts?search=win-1&filter={env="prod"}')
   await opened.page.getByRole('link', { name: 'Silence these 2' }).click()
-  await opened.page.getByRole('button', { name: 'All alerts for instance win-1' }).click()
+  await opened.page.getByRole('button', { name: 'All alerts with instance win-1' }).click()
   await save(opened.page, 'a reboot')
   const later = [on('win-1.corp:4000'), on('win-1'), on('win-12.corp:9182'), on('win-1', 'Rebooted', 'test')]
   expect(await areSilenced(...later)).toEqual([true, true, false, false])

@@ -165,7 +165,7 @@ test('if a search takes several silences, the offer for the host comes first, an
   await page.getByRole('link', { name: 'Silence these 2' }).click()
   const summary = page.getByText('This takes 2 silences')
   await summary.waitFor()
-  expect(await page.locator('form').innerText()).toMatch(/All alerts for instance nas-1\s+This takes 2 silences/)
+  expect(await page.locator('form').innerText()).toMatch(/All alerts with instance nas-1\s+This takes 2 silences/)
   expect(await page.getByRole('combobox', { name: /Matchers|Silence no/ }).count()).toBe(0)
   expect(await accessibilityFaults(page)).toEqual([])
   await summary.click()

@@ -105,7 +105,7 @@ function nextText({ next }: Outcome): string {
   if (next === undefined) return ''
   const { event, at } = next
   const member = instanceText(next.member)
-  if (event === 'turn') return t`${member} will notify; if it does not, this replica will`
+  if (event === 'turn') return t`${member} will send the notification; if it does not, this replica will`
   if (event === 'attempt') return at === undefined ? t`attempt as soon as possible` : t`attempt at ${at}`
   if (event === 'digest') return at === undefined ? t`digest as soon as possible` : t`digest at ${at}`
   if (at === undefined) return t`notification with the next flush`

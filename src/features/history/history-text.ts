@@ -100,7 +100,7 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
     case 'end not sent':
       return t`${target} got no resolved notification, because it has send_resolved: false.`
     case 'attempt unanswered':
-      return t`An attempt to notify ${target} got no response within 10 seconds.`
+      return t`An attempt to notify ${target} was still waiting for a response after 10 seconds.`
     case 'attempt failed':
       return t`${plural(times, { one: 'An attempt', other: '# attempts' })} to notify ${target} failed${error}`
     case 'notification failed':

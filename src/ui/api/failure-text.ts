@@ -15,7 +15,7 @@ export function failureText(error: unknown): string {
     case 'unreachable':
       return t`The connection to the server failed. Check whether the change was saved before you try again.`
     case 'signed out':
-      return t`Your session has expired. Sign in using another tab, then try again here.`
+      return t`Your session has expired. Open a new tab to sign in, then try again here.`
     case 'refused':
       return refusalText(error)
     default:

@@ -780,7 +780,7 @@ test('replica: it is the turn of another instance of the cluster, which does not
   const steps = [at(0, fire('A'))]
   await playTimeline({ steps, until: 40 }, testbed)
   expect(await causesOf(testbed, steps)).toEqual({
-    A: 'a: waiting. Next: replica first will notify; if it does not, this replica will',
+    A: 'a: waiting. Next: replica first will send the notification; if it does not, this replica will',
   })
   await testbed.until(120)
   expect(testbed.received()).toHaveLength(1)

@@ -191,7 +191,7 @@ describe('under another configuration', async () => {
     )
     expect(code).toBe(1)
     expect(output).toMatch(
-      /team \(webhook\) could not compose \d+ of its messages: .*Nothing.*would have been notified of: 2/s,
+      /team \(webhook\) could not render \d+ of its messages: .*Nothing.*would have been notified of: 2/s,
     )
   })
 

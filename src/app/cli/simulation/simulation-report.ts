@@ -36,7 +36,7 @@ export function simulationReport(result: WireSimulation, localTime: (time: strin
     summary,
     failures.map(
       ({ receiver, integration, count, error }) =>
-        `${targetLabel(receiver, integration)} could not compose ${count} of its messages: ${error}`,
+        `${targetLabel(receiver, integration)} could not render ${count} of its messages: ${error}`,
     ),
     alertLines('Alerts that no receiver would have been notified of', result.noLongerNotified, localTime),
     alertLines('Alerts that would have gone to other receivers', result.rerouted, localTime),

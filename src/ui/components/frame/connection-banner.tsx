@@ -25,7 +25,7 @@ export function ConnectionBanner() {
             )}
           </span>
           {problem.kind === 'signed out' ? (
-            <a href={location.pathname} target="_blank" rel="noreferrer">{t`Sign in using another tab`}</a>
+            <a href={location.pathname} target="_blank" rel="noreferrer">{t`Open a new tab to sign in`}</a>
           ) : (
             <Button variant="text" onClick={() => live.refreshNow()}>{t`Retry now`}</Button>
           )}

@@ -23,7 +23,7 @@ export function PageError({ error }: ErrorComponentProps) {
   )
   return (
     <p role="alert" className={classes.error}>
-      <strong>{t`This page ran into an error.`}</strong> {t`No alerts are shown until it reloads:`}{' '}
+      <strong>{t`This page ran into an error.`}</strong> {t`No alerts are shown until the page reloads:`}{' '}
       {errorMessage(error)}
     </p>
   )

@@ -36,7 +36,7 @@ function NoAlerts({ lastResolved, view }: { readonly lastResolved: string | unde
   if (useIsNotReceiving()) {
     return (
       <section className={classes.empty}>
-        <h2>{t`Alerts are not getting through`}</h2>
+        <h2>{t`Alerts are not reaching Tocsin`}</h2>
         <p>
           {t`Alerts may be firing that are not shown here.`} <Link to="/status">{t`Status`}</Link>
         </p>

@@ -29,16 +29,16 @@ export function AdviceOutcome({ report, finding: { kind, saved, later, never }, 
         report={report}
         firings={never}
         text={plural(never.count, {
-          one: '# alert would never have arrived',
-          other: '# alerts would never have arrived',
+          one: '# alert would never have been reported',
+          other: '# alerts would never have been reported',
         })}
       />
       <Affected
         report={report}
         firings={later}
         text={plural(later.count, {
-          one: `# alert would have arrived ${delay} later`,
-          other: `# alerts would have arrived up to ${delay} later`,
+          one: `# alert would have been reported ${delay} later`,
+          other: `# alerts would have been reported up to ${delay} later`,
         })}
       />
     </>

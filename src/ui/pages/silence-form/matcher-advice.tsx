@@ -96,7 +96,7 @@ function textOf(draft: Pick<SilenceDraft, 'chips' | 'variants'>): string {
 
 function offerText({ word, names, ignoresReceiver }: SearchOffer): string {
   const name = formatList(names, 'disjunction')
-  return ignoresReceiver ? t`All alerts for ${name} ${word}, across all receivers` : t`All alerts for ${name} ${word}`
+  return ignoresReceiver ? t`All alerts with ${name} ${word}, across all receivers` : t`All alerts with ${name} ${word}`
 }
 
 interface LabelQuestionProps {

@@ -53,7 +53,7 @@ export function Problems() {
       <PartProblems config={config} />
       {data.reassignedShifts?.map(({ rota, receiver, previous }) => (
         <Problem key={rota} severity="warning" title={t`A reload has put ${receiver} on call for ${rota}`}>
-          <p>{t`Until then, ${previous} was on call. To change the members at a later date, restore the list and add a rotation.`}</p>
+          <p>{t`Until then, ${previous} was on call. To change the members from a future date onward, restore the list and add a rotation.`}</p>
           <Link to="/on-call">{t`On call`}</Link>
         </Problem>
       ))}

@@ -49,7 +49,7 @@ export function summarizeProblems({
     { count: parts, text: plural(parts, { one: '# rejected part', other: '# rejected parts' }) },
     {
       count: ignoredOverrides,
-      text: plural(ignoredOverrides, { one: '# ineffective override', other: '# ineffective overrides' }),
+      text: plural(ignoredOverrides, { one: '# override with no effect', other: '# overrides with no effect' }),
     },
   ].filter(({ count }) => count > 0)
   return {

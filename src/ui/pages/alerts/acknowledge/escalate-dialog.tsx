@@ -70,7 +70,7 @@ export function EscalateDialog({
   return (
     <DialogForm
       title={t`Escalate now`}
-      description={t`Pages ${receivers} immediately. The escalated alerts are then unacknowledged, and later steps happen sooner.`}
+      description={t`Pages ${receivers} immediately. The escalated alerts lose any acknowledgement, and later steps happen sooner.`}
       submit={
         <Button
           type="submit"

@@ -83,7 +83,9 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
     <>
       {addedAt !== undefined && <NewBadge addedAt={addedAt} />}
       {line.isRemoved && <span>{t`removed`}</span>}
-      {isRestored && <span title={t`Restored from disk after a restart, and not yet resent`}>{t`not resent`} ·</span>}
+      {isRestored && (
+        <span title={t`Restored from disk after a restart, and not yet resent by its client`}>{t`not resent`} ·</span>
+      )}
       {!isLone && acknowledgement && <AcknowledgedBadge {...acknowledgement} />}
       {!acknowledgement && !line.isRemoved && !facts.escalation && props.escalation && (
         <NextStepBadge {...props.escalation} />

@@ -67,7 +67,7 @@ export function LabelPanel({ alerts, counts, counted, onPick }: LabelPanelProps)
     () => rankLabels(counted ?? new LabelVocabulary(() => alerts.map(({ labels }) => labels)), total),
     [alerts, counted, total],
   )
-  if (labels.length === 0) return <p className="quiet">{t`No label splits these alerts into groups.`}</p>
+  if (labels.length === 0) return <p className="quiet">{t`No label distinguishes these alerts.`}</p>
   return (
     <dl className={classes.panel} aria-label={t`Label counts`}>
       {labels.map(({ name, values, hidden }) => {

@@ -23,8 +23,10 @@ export function SentPayload({ id, instance }: { readonly id: number; readonly in
     staleTime: Number.POSITIVE_INFINITY,
   })
   if (isMisdirected(error) && instance !== undefined)
-    return <p role="alert">{t`Only replica ${instance} has the sent content, and the request did not reach it.`}</p>
-  if (error !== null) return <p role="alert">{t`The sent content could not be loaded: ${error.message}`}</p>
+    return (
+      <p role="alert">{t`Only replica ${instance} has a copy of what was sent, and the request did not reach it.`}</p>
+    )
+  if (error !== null) return <p role="alert">{t`Could not load what was sent: ${error.message}`}</p>
   if (data === undefined) return null
   const text = indented(data.payload)
   const source = (

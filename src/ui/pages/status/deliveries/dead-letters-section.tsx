@@ -26,7 +26,7 @@ export function DeadLettersSection() {
       <h2 id="dead-letters">
         {t`Dead letters`} <span className="quiet">{data.length}</span>
       </h2>
-      <span className="quiet">{t`These notifications were not delivered. Each flush retries them while their alerts are firing.`}</span>
+      <span className="quiet">{t`These notifications were not delivered. They are retried at each flush while their alerts are firing.`}</span>
       <ul className={classes.letters}>
         {data.slice(0, shown).map((letter) => (
           <li key={letter.id}>

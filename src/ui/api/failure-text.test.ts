@@ -4,7 +4,7 @@ import { failureText } from './failure-text.ts'
 
 test.each([
   [new ApiError('unreachable', 0, ''), /connection to the server failed. Check whether/],
-  [new ApiError('signed out', 401, ''), /login has expired.*Open a new tab to sign in/],
+  [new ApiError('signed out', 401, ''), /session has expired.*Open a new tab to sign in/],
   [
     new ApiError('refused', 400, 'start time must be before end time'),
     /rejected.*: start time must be before end time/,

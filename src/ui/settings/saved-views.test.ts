@@ -24,9 +24,9 @@ test('exported views can be imported, and are a valid file for the server', () =
 })
 
 test.each([
-  ['', 'contains no JSON'],
-  ['null', 'no list of views'],
-  ['{"views":1}', 'no list of views'],
+  ['', 'not valid JSON'],
+  ['null', 'not contain a list of views'],
+  ['{"views":1}', 'not contain a list of views'],
   ['{"views":[{"name":"a"},{}]}', 'View 2 in the file has no name'],
 ])('%s is refused', (text, message) => {
   expect(() => parseViews(text)).toThrow(message)

@@ -204,7 +204,7 @@ test('an explanation names the label of equal that keeps the nearest source from
     { alertname: 'NoTarget', site: 'eu', instance: 'db-1:9187' },
   )
   expect((await tocsin('explain', 'Lag')).text).toMatch(
-    /HostDown fires.*equal: instance is "db-1:9187" here, and "db-1:9100" there\./,
+    /HostDown is firing.*equal: instance is "db-1:9187" here, and "db-1:9100" there\./,
   )
   for (const name of ['Inhibited', 'NoTarget'])
     expect((await tocsin('explain', name)).text).not.toContain('does not inhibit')

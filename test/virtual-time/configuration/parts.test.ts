@@ -142,12 +142,12 @@ test.each<[string, Files, RegExp]>([
   [
     'that a part has lost its receiver',
     { main: main({ shared: 'other' }) },
-    /^warning: .*db.yml was refused, so nothing of it is in force:\n.*no receiver "shared"/,
+    /^warning: .*db.yml was rejected, so nothing of it is in force:\n.*no receiver "shared"/,
   ],
   [
     'that a part is invalid',
     broken,
-    /^warning: .*db.yml was refused, so its last good version stays in force:\n.*db.yml:1/,
+    /^warning: .*db.yml was rejected, so its last good version stays in force:\n.*db.yml:1/,
   ],
 ])('the response to a reload says %s', (_, files, body) =>
   play(sharing, [files], async (testbed) => {
@@ -177,7 +177,7 @@ test('explanations name the part, now and in the past, and the history has the r
       expect(past.groups).toMatchObject([{ part, line: 1, suppressions: [{ rule: { part, line: 3 } }] }])
       expect(past.summary).toContain('db.yml:3')
       expect(past.routes?.line).toBe(2)
-      expect(JSON.stringify(await get(testbed, 'history'))).toContain('db.yml was refused')
+      expect(JSON.stringify(await get(testbed, 'history'))).toContain('db.yml was rejected')
     },
   ))
 
@@ -186,7 +186,7 @@ test('explanations say that a part was refused, unless the alert is outside of i
     const summaryFor = async (name: string) =>
       (await get<WireExplanation>(testbed, `explain?labels=team="${name}"`)).summary
     expect(await summaryFor('db')).toMatch(
-      /db.yml was refused, so its last good version.*web.yml was refused, so nothing/,
+      /db.yml was rejected, so its last good version.*web.yml was rejected, so none of it/,
     )
     expect(await summaryFor('web')).not.toContain('db.yml')
   }))

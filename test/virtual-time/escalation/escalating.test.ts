@@ -189,7 +189,7 @@ test('a step that was due but has failed learns nothing of the acknowledgement, 
   const { summary } = await timelineOf(yaml, { '0s': fire('A'), ...more })
     .until('15m')
     .explains('labels=alertname="A"')
-  expect(summary).toContain('it goes to b after 12m, and to c after 33m at the latest.')
+  expect(summary).toContain('it escalates to b after 12m, and to c after 33m at the latest.')
 })
 
 test('a dip is noticed even if its client sends no start', async () => {

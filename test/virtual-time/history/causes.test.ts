@@ -653,7 +653,7 @@ test.each<readonly [name: string, parts: ConfigParts, steps: Steps, now: string,
     { '0s': fire('B'), '1m': fire('A') },
     '1h',
     '2m',
-    'a: waiting: for the next notification of its group',
+    "a: waiting: for its group's next notification",
   ],
   ['resolved before group_wait', to(), { '0s': fire('A'), '10s': resolve('A') }, '1h', '10m', ended('10s', tooSoon)],
   [

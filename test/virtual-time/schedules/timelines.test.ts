@@ -207,7 +207,7 @@ test('the history and explanations name the schedule', async () => {
     'A schedule by ada created a silence: backup',
     'Someone skipped the occurrence at 2026-02-05T13:00:00Z: backup',
     'Someone deleted a schedule: backup',
-    'A silence of ada expired: backup',
+    'A silence created by ada expired: backup',
   ])
 })
 

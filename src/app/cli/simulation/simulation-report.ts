@@ -40,7 +40,7 @@ export function simulationReport(result: WireSimulation, localTime: (time: strin
     ),
     alertLines('Alerts that no receiver would have been notified of', result.noLongerNotified, localTime),
     alertLines('Alerts that would have gone to other receivers', result.rerouted, localTime),
-    alertLines('Alerts that a receiver would newly have been notified of', result.newlyNotified, localTime),
+    alertLines('Additional alerts that a receiver would have been notified of', result.newlyNotified, localTime),
     tableLines(
       'Receiver',
       receivers.map((counts) => [counts.receiver, counts]),

@@ -4,11 +4,11 @@ import { t } from '@lingui/core/macro'
 import { errorMessage } from '../../model/error-message.ts'
 import { byImportance } from '../../model/labels/distinguishing-labels.ts'
 import { machineNames } from '../../model/labels/naming-labels.ts'
-import { wildcardMatcher } from '../../model/matchers/correct-matcher.ts'
 import { hasPatterns, hostListMatcher, readHostList, splitValues } from '../../model/matchers/host-list.ts'
 import { formatMatchers, Matcher } from '../../model/matchers/matcher.ts'
 import { MatcherSyntaxError, parseMatcher, parseMatchers } from '../../model/matchers/matcher-parser.ts'
 import { readTypedMatchers, withoutBackticks } from '../../model/matchers/typed-matchers.ts'
+import { wildcardMatcher } from '../../model/matchers/wildcards.ts'
 import type { LabelVocabulary } from './vocabulary.ts'
 
 export type Chip =

@@ -3,10 +3,10 @@
 import { byImportance } from '../../../model/labels/distinguishing-labels.ts'
 import { isSameHost, parseHostAddress } from '../../../model/labels/host-address.ts'
 import { alertNameLabel } from '../../../model/labels/label-set.ts'
-import { wildcardFor } from '../../../model/matchers/correct-matcher.ts'
 import { hostListMatcher, hostsFor, splitValues } from '../../../model/matchers/host-list.ts'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { matcherForValues, tryMatcher } from '../../../model/matchers/matcher-sets.ts'
+import { wildcardFor } from '../../../model/matchers/wildcards.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { suggestedHosts } from '../../silences/host-words.ts'
 

@@ -52,7 +52,7 @@ test('from the question what would happen, to the history of the resolved alert'
   expect(sink.arrivals).toEqual([])
 
   await fetch(`${router.url}/api/v2/silence/${silenceID}`, { method: 'DELETE' })
-  await explanation.getByRole('row', { name: /^db notified .* repetition at/ }).waitFor()
+  await explanation.getByRole('row', { name: /^db notified .* reminder at/ }).waitFor()
 
   await fixture.fire({ labels, ends: -1 })
   await sink.waitFor(({ payload }) => payload.status === 'resolved')

@@ -71,7 +71,7 @@ test('each view has its own settings', async () => {
     await page.goto(`${fixture.router.url}/#/alerts?view=${view}`)
     await page.reload()
     await page.getByRole('button', { name: 'Help and settings' }).click()
-    return page.getByRole('checkbox', { name: `of the view ${view}` })
+    return page.getByRole('checkbox', { name: `in the view ${view}` })
   }
   await (await checkboxOf('Db')).check()
   expect(await (await checkboxOf('Web')).isChecked()).toBe(false)

@@ -93,7 +93,7 @@ test('an override says which rotas it changes', async () => {
   const listed = (await (await shifts('from=2098-01-07T12:00:00Z&to=2098-01-07T13:00:00Z')).json()) as WireShift[]
   const busy = listed.map(({ receiver }) => receiver)
   const free = ['on-call-a', 'on-call-c', 'on-call-d'].find((name) => !busy.includes(name)) ?? ''
-  expect(await add(free)).toContain(`no effect: ${free} has no shift in this time`)
+  expect(await add(free)).toContain(`no effect: ${free} has no shift in this period`)
   expect(await add(busy.find((name) => name !== 'on-call-f') ?? '')).toMatch(/ (primary|secondary)/)
   await run(`override remove ${(await run('override -q')).stdout.trim().replaceAll('\n', ' ')}`)
 })

@@ -233,7 +233,7 @@ test('the form outlasts an outage, Back, a lost response and a reload, and makes
   await link('Silence these 6').click()
   await page.route('**/api/v2/silences', (route) => route.fetch().then(() => route.abort()))
   await submit().click()
-  await page.getByText('nothing is saved twice').waitFor()
+  await page.getByText('nothing will be saved twice').waitFor()
   await page.unrouteAll()
   const [first] = await made()
   await page.reload()
@@ -248,7 +248,7 @@ test('a schedule whose response was lost is saved once', async () => {
     route.request().method() === 'POST' ? route.fetch().then(() => route.abort()) : route.continue(),
   )
   await submit().click()
-  await page.getByText('nothing is saved twice').waitFor()
+  await page.getByText('nothing will be saved twice').waitFor()
   await page.unrouteAll()
   await submit().click()
   await page.getByText('Schedule saved').waitFor()

@@ -127,7 +127,7 @@ describe('a new silence', () => {
     await page.getByText('Enter at least one matcher').waitFor()
     await page.getByRole('combobox', { name: 'Matchers' }).fill('instance=~"("')
     await page.getByLabel('Creator').fill('Ann')
-    await page.getByText('Correct or remove the invalid matcher').waitFor()
+    await page.getByText('Fix or remove the invalid matcher').waitFor()
     await page.getByLabel('Comment').fill('x')
     await button(page).click()
     expect(await all()).toEqual([])

@@ -152,7 +152,7 @@ receivers:
   await page.getByRole('tab', { name: 'Messages' }).click()
   const chat = page.getByRole('article', { name: 'slack' })
   await chat.getByText('NEW <b>Lag</b>').first().waitFor()
-  await page.getByText('no alert of this receiver has: .CommonLabels.owner').waitFor()
+  await page.getByText("none of this receiver's alerts have: .CommonLabels.owner").waitFor()
   const state = page.frameLocator('iframe').getByText('4 new', { exact: true })
   expect(await state.evaluate((element) => getComputedStyle(element).color)).toBe('rgb(255, 255, 255)')
   await editorOf(page).press('Control+End')

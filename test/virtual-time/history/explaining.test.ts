@@ -156,7 +156,7 @@ function byNextFlush(one: WireGroup, other: WireGroup): number {
 
 test.each([
   ['11:59:00', /^The alert's state at that time is unknown, because the history is incomplete\.$/],
-  ['12:00:10', /^a: waiting: for the next notification of its group\.$/],
+  ['12:00:10', /^a: waiting: for its group's next notification\.$/],
   ['12:04:00', /^a: silenced since 2026-01-05T12:00:30\.000Z: by timeline: upgrade, until \S+Z; silence \S+\.$/],
   ['12:20:00', /^a \(webhook\): notified at 2026-01-05T12:15:30\.000Z\.$/],
   ['12:40:00', /^a \(webhook\): notified at 2026-01-05T12:15:30\.000Z\.$/],

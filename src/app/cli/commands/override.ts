@@ -123,5 +123,5 @@ function print(overrides: readonly WireOverride[], { flags, io }: Pick<Invocatio
 
 function effectOf({ receiver, rotas = [], formerRotas, problem }: WireOverride): string {
   const lost = formerRotas === undefined ? '' : ` (made for ${formerRotas.join(', ')}, but that shift has moved)`
-  return (rotas.join(', ') || `no effect: ${problem ?? `${receiver} has no shift in this time`}`) + lost
+  return (rotas.join(', ') || `no effect: ${problem ?? `${receiver} has no shift in this period`}`) + lost
 }

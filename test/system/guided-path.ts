@@ -24,7 +24,7 @@ export function guidedPath(project: string): string {
       found.text
         .replace(/apt install \S+/, 'dpkg --install $packages/*.deb')
         // The response has no line break, so it would hide the next line that begins with `step`.
-        .replace('/-/ready', '$& >/dev/null')
+        .replace(':9093/-/ready', '$& >/dev/null')
         .replace(/http:\/\/(?:tocsin|alertmanager):/, 'http://localhost:')
         .trim()
     )

@@ -158,10 +158,10 @@ test('a page from before a handover is escalated after it, and then acknowledged
   }
   expect(await accessibilityFaults(page)).toEqual([])
   await escalate.tap()
-  await page.getByText('Pages second at once.').waitFor()
+  await page.getByText('Pages second immediately.').waitFor()
   await using late = await openPage(browser, `${router.url}/${link}`, phone)
   await late.page.getByRole('button', { name: 'Escalate now' }).tap()
-  await late.page.getByText('Pages second at once.').waitFor()
+  await late.page.getByText('Pages second immediately.').waitFor()
   await confirm.tap()
   await late.page.getByText(/^third at/).waitFor()
   await late.page.getByRole('dialog').getByRole('button', { name: 'Escalate' }).tap()

@@ -142,12 +142,12 @@ test.each<[string, Files, RegExp]>([
   [
     'that a part has lost its receiver',
     { main: main({ shared: 'other' }) },
-    /^warning: .*db.yml was rejected, so nothing of it is in force:\n.*no receiver "shared"/,
+    /^warning: .*db.yml was refused, so nothing of it is in force:\n.*no receiver "shared"/,
   ],
   [
     'that a part is invalid',
     broken,
-    /^warning: .*db.yml was rejected, so its last good version stays in force:\n.*db.yml:1/,
+    /^warning: .*db.yml was refused, so its last good version stays in force:\n.*db.yml:1/,
   ],
 ])('the response to a reload says %s', (_, files, body) =>
   play(sharing, [files], async (testbed) => {

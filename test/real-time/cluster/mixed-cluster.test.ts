@@ -121,14 +121,14 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}' }] }]
   expect(arrivedOf('Silenced')).toEqual([])
 
   await first.post('/api/v2/silences', { ...silence, id: silenceID, comment: 'changed' })
-  const tocsin = routers[kinds.lastIndexOf('tocsin')]
-  await tocsin?.process.stop()
-  const remaining = routers.filter((router) => router !== tocsin)
-  for (const router of remaining) {
-    await expect.poll(async () => (await statusOf(router)).peers).toHaveLength(2)
-    // The change may still be on its way from one Alertmanager to the other.
+  // An Alertmanager passes a change to random members. If that is only one that is stopping, the third has to wait for
+  // the next exchange of the whole state. So the change has to arrive before the stop.
+  for (const router of routers)
     await expect
       .poll(() => router.get(`/api/v2/silence/${silenceID}`), { timeout: 5000 })
       .toMatchObject({ comment: 'changed' })
-  }
+  const tocsin = routers[kinds.lastIndexOf('tocsin')]
+  await tocsin?.process.stop()
+  for (const router of routers.filter((each) => each !== tocsin))
+    await expect.poll(async () => (await statusOf(router)).peers).toHaveLength(2)
 })

@@ -113,7 +113,7 @@ test('the commands add, list and remove an override, which the history shows', a
   expect(await onCall('primary')).toBe(first)
   await expect
     .poll(async () => (await run('history --search=flu')).stdout, { timeout: 10_000 })
-    .toMatch(new RegExp(`${next} let ${next} replace ${first} .*: Flu`))
+    .toMatch(new RegExp(`${next} assigned ${next} to cover for ${first} .*: Flu`))
 })
 
 test('`rota` prints the shifts of one member in a period', async () => {

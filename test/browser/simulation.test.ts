@@ -99,7 +99,7 @@ test.each([
     '{alertname="<b>Lag</b>", team="db"}',
     '{alertname="DiskFull", team="db"}',
   ])
-  expect(await alerts('newly')).toEqual(['{alertname="SlowPages", team="web"}'])
+  expect(await alerts('Additional alerts')).toEqual(['{alertname="SlowPages", team="web"}'])
   expect(await page.getByRole('row', { name: 'on-call' }).getByRole('cell').allInnerTexts()).toEqual([
     '3',
     '2',

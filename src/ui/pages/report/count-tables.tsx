@@ -64,7 +64,8 @@ function Table({
   return (
     <section>
       <h2>{title}</h2>
-      <div className={classes.table}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a table that scrolls must be reachable with the keyboard */}
+      <div className={classes.table} tabIndex={0}>
         <table className="figures" aria-label={title}>
           <thead>
             <tr>

@@ -175,16 +175,11 @@ function flushOf(
     ({ alert, until }) =>
       until <= at && !evidence.viewsDuring(0, until - 1, at).some((view) => isSuppressed(view, alert)),
   )
-  // A client may report the end of an alert that has long timed out. That is no news, and changes nothing.
-  const isRepeatedEnd = ({ alert, until }: (typeof members)[number]): boolean => {
-    const earlier = evidence.viewsDuring(0, 0, until - 1).map(({ firing }) => firing.has(alert))
-    return earlier.includes(true) && !earlier.at(-1)
-  }
   return {
     at,
     firing: firing.map(({ alert }) => alert),
     resolved: resolved.map(({ alert }) => alert),
-    hasResolved: resolved.some((each) => each.until > at - setup.groupInterval * 1000 && !isRepeatedEnd(each)),
+    hasResolved: resolved.some(({ until }) => until > at - setup.groupInterval * 1000),
     isAcknowledged: firing.every(({ alert }) => views.some(({ mayBeAcknowledged }) => mayBeAcknowledged.has(alert))),
     isCertain: members.every(({ alert }) => new Set(views.map((view) => isSuppressed(view, alert))).size === 1),
   }

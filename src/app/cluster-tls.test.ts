@@ -61,7 +61,8 @@ async function open(certificate: 'member' | 'outsider') {
 const connect = (from: Transport, to: MemberAddress) => from.connect(to, new AbortController().signal)
 
 test('packets and streams arrive', async () => {
-  const [a, b] = [await open('member'), await open('member')]
+  const a = await open('member')
+  const b = await open('member')
   await using _ = a.transport
   await using __ = b.transport
   for (const text of ['1', '2', '3']) a.transport.send(Buffer.from(text), b.transport.address)
@@ -75,7 +76,8 @@ test('packets and streams arrive', async () => {
 })
 
 test('an instance whose certificate another authority has signed gets nothing in', async () => {
-  const [a, outsider] = [await open('member'), await open('outsider')]
+  const a = await open('member')
+  const outsider = await open('outsider')
   await using _ = a.transport
   await using __ = outsider.transport
   await expect(connect(a.transport, outsider.transport.address)).rejects.toThrow('self-signed certificate')
@@ -108,7 +110,8 @@ test('a connection without TLS is reported', async () => {
 })
 
 test('a client that never begins its handshake does not delay the shutdown', async () => {
-  const [a, b] = [await open('member'), await open('member')]
+  const a = await open('member')
+  const b = await open('member')
   await using _ = b.transport
   const connectSilently = ({ address }: Transport) => openTcp(address.port, '127.0.0.1').resume()
   const earlier = connectSilently(b.transport)

@@ -323,7 +323,8 @@ function readEngineOptions(
   flags: ServerFlagValues,
   ids: Pick<EngineOptions, 'name' | 'processId'>,
 ): EngineOptions | undefined {
-  const [url, configFile] = [flags['cluster.engine'], flags['cluster.engine-config']]
+  const url = flags['cluster.engine']
+  const configFile = flags['cluster.engine-config']
   if (url === '' && configFile === '') return undefined
   return { url, configFile, ...ids, label: flags['cluster.label'], peerTimeout: flags['cluster.peer-timeout'] }
 }

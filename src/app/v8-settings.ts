@@ -48,7 +48,8 @@ export function applyV8Settings(clock: Clock, limit: number): Timer {
   const utilization = utilizationMeter()
   let compactedTo = 0
   const followLoad = (): void => {
-    const [use, { rss, heapUsed }] = [utilization(), process.memoryUsage()]
+    const use = utilization()
+    const { rss, heapUsed } = process.memoryUsage()
     setGrowth(use > busyUtilization ? Math.max(usualGrowth, Math.round((100 * busyGrowth) / heapUsed)) : usualGrowth)
     compactedTo = Math.min(compactedTo, rss)
     if (use >= maxUtilization || rss < compactedTo + minGrowth || heapUsed > maxCompactedHeap) return

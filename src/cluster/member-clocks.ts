@@ -65,7 +65,8 @@ export class MemberClocks {
   get offset(): Duration {
     const offsets = [...this.#differences.keys()].map((name) => this.offsetOf(name) ?? 0).sort((a, b) => a - b)
     const middle = (offsets.length - 1) / 2
-    const [lower = 0, upper = 0] = [offsets[Math.floor(middle)], offsets[Math.ceil(middle)]]
+    const lower = offsets[Math.floor(middle)] ?? 0
+    const upper = offsets[Math.ceil(middle)] ?? 0
     return Math.abs(lower) < Math.abs(upper) ? lower : upper
   }
 

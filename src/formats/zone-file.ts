@@ -22,7 +22,8 @@ export function parseZoneFile(bytes: Buffer): ZoneFile | undefined {
   if (header < 0 || standard === undefined) return undefined
   const count = bytes.readUInt32BE(header + 32)
   const times = header + headerSize
-  const [typeIndexes, types] = [times + 8 * count, times + 9 * count]
+  const typeIndexes = times + 8 * count
+  const types = times + 9 * count
   const offsetAfter = (index: number): number =>
     bytes.readInt32BE(types + 6 * bytes.readUInt8(typeIndexes + index)) / 60
   const samples: { at: number; offset: number }[] = []

@@ -170,7 +170,9 @@ export function bindIntegration<C extends EntryConfig, G, M>(
   const payloads = new PayloadRedactor([config, context.secrets])
   const bound = { definition, entry, context, owner, http, service, payloads, send: definition.createSend() }
   return {
-    ...{ name, index, sendResolved },
+    name,
+    index,
+    sendResolved,
     ...(timeout !== undefined && timeout > 0 ? { timeout } : {}),
     ...(service && { service }),
     send: (delivery, signal, onComposing) => sendOrShorten(bound, { delivery, signal, onComposing }),

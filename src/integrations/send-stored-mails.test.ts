@@ -13,7 +13,8 @@ async function withStored(texts: readonly string[], refusals: number) {
   const envelope = { conversation: 'group', from: 'a@x', to: ['b@x'], server: 'relay:25' }
   const times = { updatedAt: clock.now(), expiresAt: clock.now() + hour }
   await table.put(texts.map((text, key) => ({ key: `${key}`, ...times, ...envelope, data: btoa(text) }) as never))
-  const [sent, log]: [string[], string[]] = [[], []]
+  const sent: string[] = []
+  const log: string[] = []
   let attempts = 0
   const mail: MailTransport = {
     serverNamed: () => ({}) as MailServer,

@@ -27,7 +27,10 @@ test('the steps go on after a member is killed, until the link of a mail is used
   const config = {
     global: { smtp_smarthost: smtp.smarthost, smtp_from: 'tocsin@example.org', smtp_require_tls: false },
     route: {
-      ...{ receiver: 'on-call', group_by: ['alertname'], group_wait: '1s', group_interval: '1h' },
+      receiver: 'on-call',
+      group_by: ['alertname'],
+      group_wait: '1s',
+      group_interval: '1h',
       escalate: Object.entries(steps).map(([receiver, after]) => ({ receiver, after: `${after}s` })),
     },
     receivers: ['on-call', ...Object.keys(steps)].map((name) => ({
@@ -109,7 +112,10 @@ test('a page from before a handover is escalated after it, and then acknowledged
     JSON.stringify({
       global: { smtp_smarthost: smtp.smarthost, smtp_from: 'tocsin@example.org', smtp_require_tls: false },
       route: {
-        ...{ receiver: 'day', group_by: ['alertname'], group_wait: '1s', group_interval: '2s' },
+        receiver: 'day',
+        group_by: ['alertname'],
+        group_wait: '1s',
+        group_interval: '2s',
         escalate: steps.map((receiver, index) => ({ receiver, after: `${index + 1}h` })),
         routes: ['day', 'night'].map((receiver) => ({ receiver, active_time_intervals: [receiver], continue: true })),
       },
@@ -218,7 +224,9 @@ test('the page of a link names who could not be reached, and the next shift', as
   const config = {
     global: { smtp_smarthost: smtp.smarthost, smtp_from: 'tocsin@example.org', smtp_require_tls: false },
     route: {
-      ...{ receiver: 'day', group_wait: '1s', escalate: [{ after: '2h', receiver: 'lead' }] },
+      receiver: 'day',
+      group_wait: '1s',
+      escalate: [{ after: '2h', receiver: 'lead' }],
       routes: [
         { receiver: 'pager', escalate: [], continue: true },
         { receiver: 'day', mute_time_intervals: ['night'], continue: true },

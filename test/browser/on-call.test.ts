@@ -24,7 +24,8 @@ const onCall = async (rota: string) =>
   ((await (await shifts(`receiver=${rota}`)).json()) as WireShift[])[0]?.receiver ?? ''
 
 test('three taps on a phone take over a shift, and one more gives it back', async () => {
-  const [first, next] = [await onCall('primary'), await onCall('secondary')]
+  const first = await onCall('primary')
+  const next = await onCall('secondary')
   await using opened = await fixture.open('/alerts', {
     viewport: { width: 360, height: 640 },
     isMobile: true,
@@ -72,7 +73,8 @@ test('a swap gives the next shift in return, and can be undone as a whole', asyn
 })
 
 test('replacing a replacement takes that member off every rota', async () => {
-  const [first, next] = [await onCall('primary'), await onCall('secondary')]
+  const first = await onCall('primary')
+  const next = await onCall('secondary')
   await run(`override add ${first} --by=${next} --duration=1h`)
   onTestFinished(
     async () => void (await run(`override remove ${(await run('override -q')).stdout.trim().replaceAll('\n', ' ')}`)),
@@ -99,7 +101,8 @@ test('an override says which rotas it changes', async () => {
 })
 
 test('the commands add, list and remove an override, which the history shows', async () => {
-  const [first, next] = [await onCall('primary'), await onCall('secondary')]
+  const first = await onCall('primary')
+  const next = await onCall('secondary')
   expect(await run(`override add ${first} --by=lead --duration=15h`)).toMatchObject({
     code: 1,
     stderr: expect.stringContaining('shares no rota'),

@@ -73,7 +73,8 @@ async function visibleTexts(elements: Locator): Promise<readonly string[]> {
           range.setStart(node, index)
           range.setEnd(node, index + 1)
           const box = range.getBoundingClientRect()
-          const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
+          const x = box.x + box.width / 2
+          const y = box.y + box.height / 2
           if (clips.every(({ left, right, top, bottom }) => x > left && x < right && y > top && y < bottom))
             text += node.data[index]
         }
@@ -111,7 +112,8 @@ describe.each([
       await page.goto(`${fixture.router.url}/#${address}`)
       // A phone begins with the heat map folded away.
       if (address === '/history') await page.getByText('Last 24 hours').click()
-      const [names, more] = [page.locator(selector), page.getByRole('button', { name: /^Show \d+ more$/ })]
+      const names = page.locator(selector)
+      const more = page.getByRole('button', { name: /^Show \d+ more$/ })
       await names.first().waitFor()
       while (address.startsWith('/alerts') && (await more.count()) > 0) await more.first().click()
       await expect.poll(() => names.count(), { message: address }).toBe(count)

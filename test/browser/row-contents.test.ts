@@ -59,7 +59,8 @@ test.each(['/alerts', '/alerts?receiver=a'])('a row of %s names its object', asy
 test.each([1440, 1024, 390])('at %i px, a long text is cut before a label that tells rows apart', async (width) => {
   await using opened = await fixture.open('/alerts', { viewport: { width, height: 900 } })
   const column = opened.page.locator('[data-column="text"]', { hasText: lag(240_011).trim() })
-  const [room, tag] = [await boxOf(column), await boxOf(column.getByText('production-0'))]
+  const room = await boxOf(column)
+  const tag = await boxOf(column.getByText('production-0'))
   expect([tag.right <= room.right, tag.bottom <= room.bottom]).toEqual([true, true])
 })
 

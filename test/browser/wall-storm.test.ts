@@ -69,7 +69,8 @@ test('heap, nodes and listeners stay level in a storm', { timeout: duration + 30
     await annotate(`${key}: ${values.join(' ')}`)
     // The first third is the warm-up. A response in flight raises single samples, whereas a leak also raises the lowest
     // one.
-    const [before, after] = [values.slice(sampleCount / 3, -sampleCount / 3), values.slice(-sampleCount / 3)]
+    const before = values.slice(sampleCount / 3, -sampleCount / 3)
+    const after = values.slice(-sampleCount / 3)
     expect.soft(Math.min(...after), key).toBeLessThanOrEqual(Math.min(...before) + tolerance)
   }
   // The page still follows the server, and has not freed its memory by reloading.

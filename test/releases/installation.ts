@@ -77,8 +77,11 @@ export async function install(
   const address = `127.0.0.1:${await freePort()}`
   const command = [
     ...checkout.program,
-    ...['--storage.path=data', `--web.listen-address=${address}`, '--web.external-url=http://tocsin.example'],
-    ...[`--cluster.listen-address=127.0.0.1:${await freePort()}`, ...flags],
+    '--storage.path=data',
+    `--web.listen-address=${address}`,
+    '--web.external-url=http://tocsin.example',
+    `--cluster.listen-address=127.0.0.1:${await freePort()}`,
+    ...flags,
   ]
   let process = startProcess(command, { cwd: folder })
   opened.defer(() => process[Symbol.asyncDispose]())
@@ -158,7 +161,11 @@ function writeConfiguration(
   ]
   const config = {
     route: {
-      ...{ receiver: 'chat', group_by: ['alertname'], group_wait: '0s', group_interval: '1h', repeat_interval: '100h' },
+      receiver: 'chat',
+      group_by: ['alertname'],
+      group_wait: '0s',
+      group_interval: '1h',
+      repeat_interval: '100h',
       ...(escalates && { escalate: [{ after: '100h', receiver: 'fallback' }] }),
       routes: [
         ...['refusing', 'down', 'limited', 'discard', 'interrupted'].map((team) => route(team)),

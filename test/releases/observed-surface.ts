@@ -48,7 +48,11 @@ const requests = [
     .concat('explain?labels=alertname=Inhibited,team=chat,severity=critical')
     .concat('explain?labels=alertname=Notified,team=chat,severity=critical')
     .map((path) => `GET /api/tocsin/v1/${path}`),
-  ...['GET /', 'GET /-/ready', 'HEAD /-/healthy', 'GET /api/v1/status', 'GET /api/v2/silence/1'],
+  'GET /',
+  'GET /-/ready',
+  'HEAD /-/healthy',
+  'GET /api/v1/status',
+  'GET /api/v2/silence/1',
 ]
 
 async function responses({ send }: Installation, folder: string): Promise<readonly string[]> {
@@ -95,16 +99,26 @@ async function listenToEvents({ url }: Installation): Promise<ReadonlySet<string
 
 /** `URL` stands for the flag with the address of the server. */
 const commandLines = [
-  ...['--version', 'version', 'nonsense', '--nonsense', '--config.file=missing.yml --storage.path=unused'],
+  '--version',
+  'version',
+  'nonsense',
+  '--nonsense',
+  '--config.file=missing.yml --storage.path=unused',
   '--web.ui-path=unused --silences.max-per-silence-bytes=1 --help',
-  ...['check-config valid.yml', 'check-config invalid.yml', 'check-config missing.yml'],
-  ...['template render', 'template render --template.text=', 'template render --template.text={{.Missing}}'],
+  'check-config valid.yml',
+  'check-config invalid.yml',
+  'check-config missing.yml',
+  'template render',
+  'template render --template.text=',
+  'template render --template.text={{.Missing}}',
   'template render --template.type=html --template.text={{.Status}}',
 ]
 
 const laterCommandLines = [
-  ...['check-config -o json invalid.yml', 'test missing.yml', 'silence expire unknown URL'],
-  ...['config routes test --config.file=valid.yml --verify.receivers=other a=b'],
+  'check-config -o json invalid.yml',
+  'test missing.yml',
+  'silence expire unknown URL',
+  'config routes test --config.file=valid.yml --verify.receivers=other a=b',
   ...['alert query', 'silence query', 'schedule query', 'ack query', 'dead-letter query', 'cluster show', 'config show']
     .concat('explain Notified', 'receiver test chat')
     .map((command) => `${command} -o json URL`),
@@ -133,8 +147,12 @@ async function loginRoutes(checkout: Checkout): Promise<readonly string[]> {
   await using server = await install(checkout, scratch.path, { flags: ['--web.config.file=web.yml'] })
   const lines: string[] = []
   for (const line of [
-    ...['GET /-/login', 'GET /-/login/callback', 'POST /-/logout', 'GET /-/logout/done'],
-    ...['POST /-/logout/back-channel', 'GET /-/logout/front-channel'],
+    'GET /-/login',
+    'GET /-/login/callback',
+    'POST /-/logout',
+    'GET /-/logout/done',
+    'POST /-/logout/back-channel',
+    'GET /-/logout/front-channel',
   ]) {
     const { status } = await clientOf(server.url).send(line, bearer(tokenOf('root')))
     if (status !== 404) lines.push(`route ${line}`)

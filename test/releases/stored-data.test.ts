@@ -21,8 +21,10 @@ import { burstSize, mailPort, readStoredState, type StateRecording, signals } fr
 
 async function start(folder: string, clock: ManualClock) {
   const parsed = parseOptions([
-    ...[`--config.file=${folder}/alertmanager.yml`, `--storage.path=${folder}/data`],
-    ...['--web.external-url=http://tocsin.example', '--cluster.listen-address='],
+    `--config.file=${folder}/alertmanager.yml`,
+    `--storage.path=${folder}/data`,
+    '--web.external-url=http://tocsin.example',
+    '--cluster.listen-address=',
   ])
   if (!parsed.ok) throw new Error(parsed.message)
   const log: string[] = []
@@ -118,12 +120,10 @@ for (const release of recordedReleases())
         await folder.clock.advance(25 * hour)
         expect(server.sent.toSorted()).toEqual(
           [
-            ...[
-              '/chat Recovered resolved',
-              '/patient Waiting firing',
-              '/refusing Refused firing',
-              '/down Undelivered firing',
-            ],
+            '/chat Recovered resolved',
+            '/patient Waiting firing',
+            '/refusing Refused firing',
+            '/down Undelivered firing',
             ...(hasAdditions
               ? ['/limited TocsinDigest firing', '/limited Held firing', '/db New firing']
               : ['/chat New firing']),

@@ -68,10 +68,8 @@ route: { receiver: hook, group_by: [alertname], group_wait: 2s, group_interval: 
 receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
 `,
   )
-  const [programs, ports] = [
-    [(await sourcesOf(commit)).program, today.program],
-    [await freePort(), await freePort()],
-  ]
+  const programs = [(await sourcesOf(commit)).program, today.program]
+  const ports = [await freePort(), await freePort()]
   const start = async (index: number) => {
     const peers = ports.map((port) => `--cluster.peer=127.0.0.1:${port}`)
     const flags = [`--cluster.listen-address=127.0.0.1:${ports[index]}`, ...peers]
@@ -102,7 +100,8 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
   await Promise.all([old.process.stop(), current.process.stop()])
   await sleep(8000)
 
-  ;[current, old] = [await start(1), await start(0)]
+  current = await start(1)
+  old = await start(0)
   await Promise.all([post(current, 'ToOld', 0), post(old, 'ToNew', 0)])
   await hasAll('resolved', 'ToOld', 'ToNew')
   // The release waits only seconds for the resends of these two, and may so have resolved them.

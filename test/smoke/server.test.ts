@@ -30,7 +30,10 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}' }], email_confi
   await using before = await startRouter('tocsin', options)
   await before.post('/api/v2/silences', {
     matchers: [{ name: 'alertname', value: 'Silenced', isRegex: false }],
-    ...{ startsAt, endsAt: new Date(Date.now() + 3_600_000), createdBy: 'test', comment: 'maintenance' },
+    startsAt,
+    endsAt: new Date(Date.now() + 3_600_000),
+    createdBy: 'test',
+    comment: 'maintenance',
   })
   await before.post('/api/v2/alerts', [alert('Silenced'), alert('First')])
   await expect.poll(received).toEqual({ webhook: ['First firing'], mail: ['First'] })

@@ -80,7 +80,9 @@ interface LogOptions {
 
 /** Returns `DeliverySources`, and the means to control them. Pass an earlier storage to restart. */
 export function deliverySources({ storage = memoryStorage(), start = '10:00' } = {}) {
-  const [clock, bus, retention] = [new ManualClock(time(start)), new EventBus(), day]
+  const clock = new ManualClock(time(start))
+  const bus = new EventBus()
+  const retention = day
   const alerts = new AlertStore({ clock, bus, storage, gcInterval: 100 * day, perAlertnameLimit: 0 })
   const notificationLog = new NotificationLog({ clock, bus, storage, retention })
   const server: Server = { rechecks: {}, outdated: [], awaitsResend: [], group: [], preparing: undefined, startAt: 0 }
@@ -98,7 +100,14 @@ export function deliverySources({ storage = memoryStorage(), start = '10:00' } =
     isOutdated: (alert) => server.outdated.includes(nameOf(alert)),
   }
   return {
-    ...{ clock, bus, storage, alerts, notificationLog, currentState, retention, server },
+    clock,
+    bus,
+    storage,
+    alerts,
+    notificationLog,
+    currentState,
+    retention,
+    server,
     records: new RecordStore({ clock, storage }),
     turns: soleTurns,
     externalURL: () => '',
@@ -145,7 +154,10 @@ export function chainBench(policies: readonly DeliveryPolicy[], sources = delive
   /** The accepted messages, such as `10:02 backup: A -B`. */
   const accepted: string[] = []
   const webhook = (receiver: string): Integration => ({
-    ...{ name: 'webhook', index: 0, sendResolved: true, close: async () => {} },
+    name: 'webhook',
+    index: 0,
+    sendResolved: true,
+    close: async () => {},
     async send(delivery) {
       if ((await answers[receiver]) === 'fails')
         return { sent: false, retry: true, reason: 'serverError', error: '500' }

@@ -38,7 +38,8 @@ export function firingAlert(alertname: string, since = '09:00'): Alert {
   return sampleAlert({ labels: LabelSet.fromRecord({ alertname }), startsAt, updatedAt: startsAt })
 }
 
-export const [db1, db2] = [firingAlert('db-1'), firingAlert('db-2')]
+export const db1 = firingAlert('db-1')
+export const db2 = firingAlert('db-2')
 const end = { endsAt: timestampOf(at('10:30')), updatedAt: timestampOf(at('10:30')) }
 export const db1Resolved: Alert = { ...db1, ...end }
 export const db2Resolved: Alert = { ...db2, ...end }
@@ -83,8 +84,15 @@ export function entryWith(
     isResolvedAt(each, now) ? 'resolved' : 'firing',
   )
   const entry = {
-    ...{ key: entryKey(groupKey, to), groupKey, receiver: to.receiver, integration: to.name, index: to.index },
-    ...{ at: at('10:00'), expiresAt: now + hour, ...identitiesOf(groupKey, firing, resolved), ...more },
+    key: entryKey(groupKey, to),
+    groupKey,
+    receiver: to.receiver,
+    integration: to.name,
+    index: to.index,
+    at: at('10:00'),
+    expiresAt: now + hour,
+    ...identitiesOf(groupKey, firing, resolved),
+    ...more,
     ...(hold && { data: withHold(undefined, { dueAt: at('11:10'), hasIncident: false, sentAt: undefined, ...hold }) }),
   }
   const ended = withheld.map(({ labels }) => labels)
@@ -148,7 +156,11 @@ export function setUpDelivery(answers: readonly Answer[] = [], settings: Partial
     ...settings,
   }
   return {
-    ...{ clock, bus, notificationLog, integration, attempts },
+    clock,
+    bus,
+    notificationLog,
+    integration,
+    attempts,
     /** Ends the oldest attempt that hangs. */
     async answer(result: AttemptResult): Promise<void> {
       hanging.shift()?.(result)
@@ -180,7 +192,10 @@ export function setUpLoops(
   })
   const group = {}
   return {
-    ...{ ...scene, loops, statuses, group },
+    ...scene,
+    loops,
+    statuses,
+    group,
     flush: (...flushed: Parameters<typeof flushOf>) => loops.notify(flushOf(...flushed), group),
     /** Flushes another group, which has one alert with this name. */
     flushOther: (name: string, receiver = 'team') =>

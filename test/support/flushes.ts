@@ -189,7 +189,9 @@ export class FlushBench {
 
   #integrationFor({ name, index, sendResolved }: IntegrationConfig): Integration {
     return {
-      ...{ name, index, sendResolved },
+      name,
+      index,
+      sendResolved,
       send: async ({ notification: { receiver, now }, reason, alerts }) => {
         this.sent.push(`${spanOf((this.clock.now() - noon) / second)} ${receiver} ${reason}: ${namesOf(alerts, now)}`)
         if (this.responseTime > 0) await pause(this.clock, this.responseTime)

@@ -34,7 +34,8 @@ event_recorder:
 export async function record(kind: RouterKind, kafkaOutputs: readonly object[] = []): Promise<readonly string[]> {
   await using sink = await openWebhookSink()
   await using scratch = await scratchDirectory()
-  const [events, rotated] = [`${scratch.path}/events.jsonl`, `${scratch.path}/events.jsonl.1`]
+  const events = `${scratch.path}/events.jsonl`
+  const rotated = `${scratch.path}/events.jsonl.1`
   const configFile = await scratch.write('alertmanager.yml', configuration(sink.url, events, kafkaOutputs))
   const flags = ['--enable-feature=event-recorder']
   await using router = await startRouter(kind, { configFile, directory: scratch.path, flags })

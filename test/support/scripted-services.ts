@@ -23,9 +23,12 @@ export async function withScriptedServices(config: { route: object; receivers: o
   const start = Date.UTC(2026, 0, 5, 12)
   const clock = new ManualClock(start)
   const scratch = await scratchDirectory()
-  const [storage, history] = [memoryStorage(), memoryHistory(clock)]
+  const storage = memoryStorage()
+  const history = memoryHistory(clock)
   /** Each attempt as `SECOND ADDRESS ALERTS`. Resolved alerts have a minus. */
-  const [attempts, accepted, log]: [string[], string[], string[]] = [[], [], []]
+  const attempts: string[] = []
+  const accepted: string[] = []
+  const log: string[] = []
   const note = (address: string, text: string, isAccepted: boolean) => {
     const line = `${Math.floor((clock.now() - start) / 1000)} ${address} ${[...new Set(text.match(/-?\bAlert[A-Z\d]\w*/g))].join(' ')}`
     attempts.push(line)
@@ -91,8 +94,10 @@ export async function withScriptedServices(config: { route: object; receivers: o
     silence: (value: string, seconds: number) =>
       call('POST', '/api/v2/silences', {
         matchers: [{ name: 'alertname', value, isRegex: false }],
-        ...{ startsAt: new Date(clock.now()), endsAt: new Date(clock.now() + seconds * 1000) },
-        ...{ createdBy: 'test', comment: 'test' },
+        startsAt: new Date(clock.now()),
+        endsAt: new Date(clock.now() + seconds * 1000),
+        createdBy: 'test',
+        comment: 'test',
       }),
     async reload(next: typeof config) {
       await write(next)

@@ -77,7 +77,13 @@ silence_events: [{ receiver: down, events: [created] }]
   const start = async (flags: readonly string[] = [], member = first, program = serverCommand) =>
     stack.use(await startRouter('tocsin', { ...member, flags, program }))
   return {
-    ...{ stack, scratch, state, config, members, start, configFile: first.configFile },
+    stack,
+    scratch,
+    state,
+    config,
+    members,
+    start,
+    configFile: first.configFile,
     data: dataDirectory('tocsin', first.directory),
     startCluster: (programOf = (_: number) => serverCommand) =>
       Promise.all(
@@ -252,7 +258,11 @@ contexts: [{ name: test, context: { cluster: test, user: test, namespace: monito
       await silence(router)
       const schedule = {
         matchers: [{ name: 'alertname', value: 'Backup', isRegex: false }],
-        ...{ cron: '0 * * * *', timeZone: 'UTC', duration: '30m', createdBy: 'drill', comment: 'drill' },
+        cron: '0 * * * *',
+        timeZone: 'UTC',
+        duration: '30m',
+        createdBy: 'drill',
+        comment: 'drill',
       }
       const reply = await router.post('/api/tocsin/v1/schedules', schedule)
       if (!reply.ok) throw new Error(await reply.text())

@@ -151,7 +151,8 @@ describe('the tarball of npm', () => {
 })
 
 test("the README's first alert arrives in a fresh clone, for an ordinary user with Node.js 20 and npm 10", async () => {
-  const [clone, home] = [join(folder('user'), 'my projects/töcsin'), folder('read-only')]
+  const clone = join(folder('user'), 'my projects/töcsin')
+  const home = folder('read-only')
   await succeed(['git', 'clone', '--quiet', '--config=core.autocrlf=true', folder('repository'), clone])
   await succeed(['chown', '-R', `${unprivileged}:${unprivileged}`, folder('user')])
   const asUser = ['setpriv', `--reuid=${unprivileged}`, `--regid=${unprivileged}`, '--clear-groups']

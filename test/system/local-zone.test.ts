@@ -17,7 +17,9 @@ test.each([
   await using scratch = await scratchDirectory()
   const alerts = [{ startsAt: '2026-01-15T12:00:00Z', endsAt: '2026-07-15T12:00:00Z' }]
   const render = [
-    ...['template', 'render', `--template.glob=${await scratch.write('empty.tmpl', '')}`],
+    'template',
+    'render',
+    `--template.glob=${await scratch.write('empty.tmpl', '')}`,
     `--template.data=${await scratch.write('data.json', JSON.stringify({ alerts }))}`,
     '--template.text={{ range .Alerts }}{{ .StartsAt.Local.Format "15:04 MST" }}, {{ .EndsAt.Local.Format "15:04 MST" }}{{ end }}',
   ]

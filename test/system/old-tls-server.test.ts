@@ -8,7 +8,8 @@ import { scratchDirectory } from '../support/scratch-directory.ts'
 
 test('a webhook is delivered to it', async () => {
   await using scratch = await scratchDirectory()
-  const [port, inScratch] = [await freePort(), { cwd: scratch.path }]
+  const port = await freePort()
+  const inScratch = { cwd: scratch.path }
   const certificate =
     'req -x509 -newkey rsa:2048 -nodes -keyout key -out cert -subj /CN=old -addext subjectAltName=IP:127.0.0.1'
   await run(['openssl', ...certificate.split(' ')], inScratch)

@@ -71,7 +71,9 @@ test.runIf(hasNamespaces())('with an overlay, a fallback, logins and the reloads
   chownSync(data, 0, 2000)
   await run(['chmod', 'g+ws', data])
 
-  const [port, clusterPort, deadPort] = [await freePort(), await freePort(), await freePort()]
+  const port = await freePort()
+  const clusterPort = await freePort()
+  const deadPort = await freePort()
   const configFile = await pod.write(
     'config_out/alertmanager.env.yaml',
     `route: { receiver: pager, group_by: [alertname], group_wait: 0s }
@@ -104,8 +106,17 @@ web:
   const readOnlyRoot =
     'mount --bind "$0" "$0"; mount -o remount,bind,ro "$(stat -c %m /tmp)"; mount -o remount,bind,ro /; exec "$@"'
   const inPod = [
-    ...['unshare', '--mount', 'sh', '-ec', readOnlyRoot, data],
-    ...['setpriv', '--reuid=1000', '--regid=2000', '--clear-groups', join(pod.path, 'app/bin/tocsin')],
+    'unshare',
+    '--mount',
+    'sh',
+    '-ec',
+    readOnlyRoot,
+    data,
+    'setpriv',
+    '--reuid=1000',
+    '--regid=2000',
+    '--clear-groups',
+    join(pod.path, 'app/bin/tocsin'),
   ]
   const url = `http://127.0.0.1:${port}`
   await using server = startProcess([

@@ -75,9 +75,15 @@ test('Postfix delivers a mail with a long Chinese subject and a line of one dot,
   await using _ = await startPostfix(scratch, port)
   const subject = '磁盘'.repeat(55)
   const email = {
-    ...{ to: 'ops@example.org, unknown@example.org', from: 'alerts@example.org', smarthost: `127.0.0.1:${port}` },
-    ...{ auth_username: 'tocsin', auth_password: 'secret', tls_config: { ca: authority.cert } },
-    ...{ headers: { subject }, text: 'before\n.\nafter', html: '' },
+    to: 'ops@example.org, unknown@example.org',
+    from: 'alerts@example.org',
+    smarthost: `127.0.0.1:${port}`,
+    auth_username: 'tocsin',
+    auth_password: 'secret',
+    tls_config: { ca: authority.cert },
+    headers: { subject },
+    text: 'before\n.\nafter',
+    html: '',
   }
   const config = { route: { receiver: 'ops', group_wait: '0s' }, receivers: [{ name: 'ops', email_configs: [email] }] }
   const configFile = await scratch.write('a.yml', JSON.stringify(config, undefined, 1))

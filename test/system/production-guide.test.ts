@@ -23,7 +23,9 @@ test('behind nginx and logins, Prometheus posts and scrapes, the heartbeat arriv
   await using stack = new AsyncDisposableStack()
   const scratch = stack.use(await scratchDirectory())
   const sink = stack.use(await openWebhookSink())
-  const [port, secondPort, proxyPort] = [await freePort(), await freePort(), await freePort()]
+  const port = await freePort()
+  const secondPort = await freePort()
+  const proxyPort = await freePort()
   const external = `http://127.0.0.1:${proxyPort}/alerts`
   const guide = readFileSync(join(project, 'docs/guides/production.md'), 'utf8')
     .replaceAll(/\/(?:etc|var)\//g, `${scratch.path}$&`)
@@ -67,7 +69,9 @@ http { access_log off; ${folders.join(' ')} ${outside} server { listen 127.0.0.1
     const tocsin = startProcess([
       ...serverCommand,
       `--config.file=${await scratch.write('etc/tocsin/alertmanager.yml', `${routes}`)}`,
-      ...[`--storage.path=${scratch.path}/var/lib/${data}`, `--web.listen-address=127.0.0.1:${listenPort}`, ...cluster],
+      `--storage.path=${scratch.path}/var/lib/${data}`,
+      `--web.listen-address=127.0.0.1:${listenPort}`,
+      ...cluster,
       ...(await shell(`. ${defaults}; echo $TOCSIN_FLAGS`)).trim().split(' '),
     ])
     stack.use(tocsin)

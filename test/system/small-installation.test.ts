@@ -19,7 +19,10 @@ const postAlert = (router: AlertRouter, alertname: string) =>
 const postSilence = (router: AlertRouter, comment: string) =>
   router.post('/api/v2/silences', {
     matchers: [{ name: 'a', value: 'b', isRegex: false }],
-    ...{ startsAt: new Date().toISOString(), endsAt: inAnHour(), createdBy: 'me', comment },
+    startsAt: new Date().toISOString(),
+    endsAt: inAnHour(),
+    createdBy: 'me',
+    comment,
   })
 
 test.for([
@@ -59,9 +62,17 @@ receivers: [{ name: a, webhook_configs: [{ url: '${receiver.url}' }] }]`,
     const data = dataDirectory('tocsin', scratch.path)
     // Each write to the directory would take a minute. Ending strace lets it go on.
     await using stall = startProcess([
-      ...['strace', '-f', '-p', `${router.process.pid}`, '-o', '/dev/null', '-e', 'trace=pwrite64,write'],
+      'strace',
+      '-f',
+      '-p',
+      `${router.process.pid}`,
+      '-o',
+      '/dev/null',
+      '-e',
+      'trace=pwrite64,write',
       ...['alerts.db-wal', 'silences.db-wal', 'history.db-log.1'].flatMap((name) => ['-P', join(data, name)]),
-      ...['-e', 'inject=pwrite64,write:delay_enter=60s'],
+      '-e',
+      'inject=pwrite64,write:delay_enter=60s',
     ])
     await stall.printed(/attached/)
 

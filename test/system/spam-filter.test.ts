@@ -42,7 +42,8 @@ async function verdictOn(kind: RouterKind, options: object = {}): Promise<{ scor
 }
 
 test("the default mail scores no more than Alertmanager's", async () => {
-  const [ours, theirs] = [await verdictOn('tocsin'), await verdictOn('alertmanager')]
+  const ours = await verdictOn('tocsin')
+  const theirs = await verdictOn('alertmanager')
   expect(ours.score, `${ours.rules} against ${theirs.rules}`).toBeLessThanOrEqual(theirs.score)
 })
 

@@ -19,9 +19,16 @@ const tocsin = join(project, 'bin/tocsin')
 function sandbox(stateDirectory: string, resolvConf = '/etc/resolv.conf'): readonly string[] {
   mkdirSync(stateDirectory, { recursive: true })
   return [
-    ...['unshare', '--mount', 'sh', '-c', 'mount --bind "$0" /etc/resolv.conf && exec "$@"', resolvConf],
-    ...['/usr/bin/python3', join(project, 'test/support/processes/systemd-sandbox.py')],
-    ...[join(project, 'config/systemd/tocsin.service'), stateDirectory],
+    'unshare',
+    '--mount',
+    'sh',
+    '-c',
+    'mount --bind "$0" /etc/resolv.conf && exec "$@"',
+    resolvConf,
+    '/usr/bin/python3',
+    join(project, 'test/support/processes/systemd-sandbox.py'),
+    join(project, 'config/systemd/tocsin.service'),
+    stateDirectory,
   ]
 }
 

@@ -96,7 +96,8 @@ async function play({ notified, resends, starts, until = 600, explains }: Move):
 
   for (let at = 0; at < until; at += 5) {
     await world.until(begin + at * second)
-    const [index, alert] = [starts[at], resends[at % 60]]
+    const index = starts[at]
+    const alert = resends[at % 60]
     if (index !== undefined) await start(index)
     if (alert !== undefined) await resend(alert)
   }

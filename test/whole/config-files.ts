@@ -109,7 +109,9 @@ function integrationOf(receiver: string, { kind, sendResolved, maxAlerts }: Inte
   // The default texts of a resolution do not say that it goes to a step, which the oracle must know.
   const step = '{{ with .CommonAnnotations.tocsin_escalated_from }}ESCALATED from {{ . }}{{ end }}'
   const email = {
-    ...{ to: `${receiver}@receiver.test`, from: `${receiver}@tocsin.test`, smarthost: 'receiver.test:25' },
+    to: `${receiver}@receiver.test`,
+    from: `${receiver}@tocsin.test`,
+    smarthost: 'receiver.test:25',
     threading: { enabled: true, thread_by_date: 'none' },
     headers: { 'X-Step': step },
   }

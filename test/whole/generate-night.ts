@@ -9,8 +9,17 @@ import { postedAlerts, quietTimes, type Scenario, type Setup, type Step } from '
 
 /** The keys of a configuration that only Tocsin knows, or that cut a message. */
 const ownKeys = [
-  ...['hasRota', 'limit', 'fallback', 'remindBefore', 'sendAcknowledged', 'notifyResolvedWhenMuted', 'renotifies'],
-  ...['hasLinks', 'heartbeat', 'isPart', 'maxAlerts'],
+  'hasRota',
+  'limit',
+  'fallback',
+  'remindBefore',
+  'sendAcknowledged',
+  'notifyResolvedWhenMuted',
+  'renotifies',
+  'hasLinks',
+  'heartbeat',
+  'isPart',
+  'maxAlerts',
 ]
 
 export function ordinaryNight(dice: Dice, members: number): Scenario {
@@ -53,13 +62,15 @@ function storiesOf(dice: Dice, { groupWait, groupInterval }: Setup, members: num
   }
 
   const repaired: Story = (at) => {
-    const [alert, silencedAt] = [dice.pick(postedAlerts), notified(at)]
+    const alert = dice.pick(postedAlerts)
+    const silencedAt = notified(at)
     const repairedAt = silencedAt + pause()
     const end = repairedAt + pause()
     return [...outage(alert, at, repairedAt), ...silence(alert, silencedAt, end), ...comesBack(alert, end)]
   }
   const outlasts: Story = (at) => {
-    const [alert, silencedAt] = [dice.pick(postedAlerts), notified(at)]
+    const alert = dice.pick(postedAlerts)
+    const silencedAt = notified(at)
     const end = silencedAt + pause()
     return [...outage(alert, at, end + pause()), ...silence(alert, silencedAt, end)]
   }
@@ -80,7 +91,8 @@ function storiesOf(dice: Dice, { groupWait, groupInterval }: Setup, members: num
     return [...outage(alert, Math.max(1, from - pause()), from + dice.below(to - from)), ...comesBack(alert, to)]
   }
   const flaps: Story = (at) => {
-    const [alert, end] = [dice.pick(postedAlerts), at + pause()]
+    const alert = dice.pick(postedAlerts)
+    const end = at + pause()
     return [...outage(alert, at, end), ...comesBack(alert, end)]
   }
   return [repaired, repaired, repaired, outlasts, caused, caused, muted, flaps, flaps]

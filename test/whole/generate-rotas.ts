@@ -21,7 +21,8 @@ export function withRotas(scenario: Scenario, seed: number, tempo: Tempo): Scena
   const steps = scenario.steps.flatMap((step): readonly Step[] => {
     if (step.do === 'reload') return [{ ...step, setup: edit(step.setup, dice.pick([team, people, people.slice(1)])) }]
     if (step.do !== 'fire' || !dice.oneIn(6)) return [step]
-    const [at, member] = [step.at + dice.pick(tempo.gap) + 0.125, dice.below(scenario.members)]
+    const at = step.at + dice.pick(tempo.gap) + 0.125
+    const member = dice.below(scenario.members)
     const removal: Step = { at: at + dice.pick(tempo.gap), member, do: 'remove override' }
     return [
       step,

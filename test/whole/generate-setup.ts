@@ -27,7 +27,8 @@ export class SetupGenerator {
   }
 
   first(escalates: boolean): Setup {
-    const [dice, tempo] = [this.#dice, this.#tempo]
+    const dice = this.#dice
+    const tempo = this.#tempo
     const lines = [this.#receiver('chat', 'sms'), this.#receiver('pager', 'sms'), this.#receiver('sms', 'phone')]
     const steps = stepReceivers.map((name) => this.#receiver(name, name === 'second' ? 'deputy' : undefined))
     return {
@@ -50,7 +51,8 @@ export class SetupGenerator {
 
   /** Returns the configuration after an edit. */
   edit(setup: Setup): Setup {
-    const [dice, tempo] = [this.#dice, this.#tempo]
+    const dice = this.#dice
+    const tempo = this.#tempo
     const { receivers, routes = [] } = setup
     const chosen = dice.pick([...receivers.slice(0, 2), dice.pick(receivers)])
     const { limit, fallback, ...plain } = chosen
@@ -87,7 +89,9 @@ export class SetupGenerator {
     const dice = this.#dice
     const steps = () => escalates && dice.oneIn(3) && { escalate: this.#steps().slice(dice.below(3)) }
     const route = (receiver: string, more: Partial<Route> = {}): Route => ({
-      ...{ team: 'db', receiver, isMuted: !more.isNight && dice.oneIn(5) },
+      team: 'db',
+      receiver,
+      isMuted: !more.isNight && dice.oneIn(5),
       ...steps(),
       ...more,
     })

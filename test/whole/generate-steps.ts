@@ -60,17 +60,21 @@ function stepMakers({ dice, tempo, members, setup: first, setups }: Circumstance
   ]
   const episode: StepMaker = (at) => episodeOf(posted(), at)
   const flap: StepMaker = (at) => {
-    const [alert, end] = [posted(), later(at)]
+    const alert = posted()
+    const end = later(at)
     return [...episodeOf(alert, at, end), { at: end + dice.pick(tempo.gap), do: 'fire', alert }]
   }
   const dips: StepMaker = (at) => {
-    const [alert, every, gap] = [posted(), dice.pick(tempo.gap.slice(-4, -1)) + 8, dice.pick([1, 6])]
+    const alert = posted()
+    const every = dice.pick(tempo.gap.slice(-4, -1)) + 8
+    const gap = dice.pick([1, 6])
     return times(3 + dice.below(5), (index) => episodeOf(alert, at + index * every, at + (index + 1) * every - gap))
       .flat()
       .slice(0, -1)
   }
   const postAgain: StepMaker = (at) => {
-    const [alert, every] = [posted(), dice.pick(tempo.groupInterval) - 1]
+    const alert = posted()
+    const every = dice.pick(tempo.groupInterval) - 1
     return times(3, (index) => ({ at: at + index * every, do: 'post again', alert }))
   }
   const storm: StepMaker = (at) => {
@@ -98,7 +102,10 @@ function stepMakers({ dice, tempo, members, setup: first, setups }: Circumstance
   ]
   const acknowledgeOf = (alert: string, at: number): readonly Step[] => [
     {
-      ...{ at, do: setup.hasLinks && dice.oneIn(2) ? 'follow link' : 'acknowledge', ...who(), alert },
+      at,
+      do: setup.hasLinks && dice.oneIn(2) ? 'follow link' : 'acknowledge',
+      ...who(),
+      alert,
       ...(!dice.oneIn(3) && { for: dice.pick([...tempo.silence, day]) }),
     },
     ...(dice.oneIn(4) ? [{ at: later(at), do: 'remove acknowledgement', ...who(), alert } as const] : []),
@@ -158,7 +165,11 @@ function stepMakers({ dice, tempo, members, setup: first, setups }: Circumstance
   ]
   return {
     always: [
-      ...[fire, fire, episode, episode, resolve],
+      fire,
+      fire,
+      episode,
+      episode,
+      resolve,
       ...(setup.heartbeat ? [beat, beat] : []),
       ...(setup.escalate ? [answered, dice.pick([answered, outageOf(['second'])])] : []),
     ],

@@ -55,7 +55,10 @@ function crowdedScenario(dice: Dice, members: number, tempo: Tempo): Scenario {
   const setups = new SetupGenerator(dice, tempo, dice.pick(['alertname', 'team']))
   const setup = setups.first(dice.oneIn(members > 1 ? 2 : 3))
   return {
-    ...{ members, setup, lifetime: dice.pick(tempo.lifetime), isUntimed: dice.oneIn(2) },
+    members,
+    setup,
+    lifetime: dice.pick(tempo.lifetime),
+    isUntimed: dice.oneIn(2),
     ...(dice.oneIn(8) && { startDelay: dice.pick(tempo.fallbackAfter) }),
     steps: generateSteps({ dice, tempo, members, setup, setups }),
   }
@@ -81,11 +84,15 @@ export function withQuestions(scenario: Scenario, seed: number, count: number): 
   const near = (): number => dice.pick(steps).at + dice.below(dice.pick([15, 100, 400, 1500]))
   const fired = steps.flatMap((step) => (step.do === 'fire' && step.alert !== 'Watchdog' ? step.alert : []))
   const ask = (at: number, offset: number, member = dice.below(members)): Step => ({
-    ...{ at: at + 0.777, do: 'explain', member, offset },
+    at: at + 0.777,
+    do: 'explain',
+    member,
+    offset,
     alert: dice.pick([...fired, ...postedAlerts]),
   })
   const questions = Array.from({ length: count }, (): Step => {
-    const [one, other] = [near(), near()]
+    const one = near()
+    const other = near()
     const offset = dice.pick([0, 0, -Math.abs(one - other), -Math.abs(one - other), dice.pick([20, 6 * minute, hour])])
     return ask(offset < 0 ? Math.max(one, other) : one, offset)
   })

@@ -11,7 +11,10 @@ import type { Setup } from './scenario.ts'
 import { virtualWorld } from './world.ts'
 
 const setup: Setup = {
-  ...{ groupBy: 'team', groupWait: 1, groupInterval: 1, repeatInterval: 3600 },
+  groupBy: 'team',
+  groupWait: 1,
+  groupInterval: 1,
+  repeatInterval: 3600,
   receivers: [{ name: 'chat', integrations: [{ kind: 'webhook', sendResolved: true }] }],
 }
 const names = Array.from({ length: 40 }, (_, index) => `Pod${index}`)
@@ -20,7 +23,9 @@ test.each([1, 2, 3, 4, 5, 6])(
   'no alert fires again if its resolution reaches three instances 120 ms apart: seed %i',
   async (seed) => {
     await using scratch = await scratchDirectory()
-    const [random, world, receivers] = [randomNumbers(seed), virtualWorld(3), new Receivers()]
+    const random = randomNumbers(seed)
+    const world = virtualWorld(3)
+    const receivers = new Receivers()
     const scenario = { members: 3, setup, lifetime: 3600, steps: [] }
     const around = {
       scenario,
@@ -36,7 +41,8 @@ test.each([1, 2, 3, 4, 5, 6])(
     await world.finish(Promise.all(instances.map((each) => each.start(setup))))
     const start = world.clock.now() + 20_000
     const posts = names.flatMap((alertname, index) => {
-      const [firesAt, resolvesAt] = [start + 37 * index, start + 5000 + index * (150 + 20 * seed) + random(100)]
+      const firesAt = start + 37 * index
+      const resolvesAt = start + 5000 + index * (150 + 20 * seed) + random(100)
       const alert = { labels: { alertname, team: 'db' }, startsAt: new Date(firesAt).toISOString() }
       const first = random(3)
       return [0, 1, 2].flatMap((place) => {

@@ -76,7 +76,10 @@ export class Readers {
     )
     return pages.map((page) =>
       (page?.entries ?? []).map(({ at, kind, receiver, integration, alerts, isSentByOther = false, text }) => ({
-        ...{ at: Date.parse(at), kind, isSentByOther, text },
+        at: Date.parse(at),
+        kind,
+        isSentByOther,
+        text,
         endpoint: `${rotaOf(receiver)}/${integration.replace('[0]', '').replace('[1]', '2')}`,
         alerts: alerts.map(nameOf),
       })),

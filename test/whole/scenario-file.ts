@@ -42,7 +42,8 @@ export function writeOutcome(trace: Trace): string {
   const latest = new Map<string, (typeof runs)[number]>()
   for (const message of trace.messages) {
     const line = describeMessage(message, trace)
-    const [content, key] = [line.slice(line.indexOf(' ')), `${message.endpoint} ${message.key}`]
+    const content = line.slice(line.indexOf(' '))
+    const key = `${message.endpoint} ${message.key}`
     const last = latest.get(key)
     if (last?.content === content) Object.assign(last, { count: last.count + 1, until: message.at })
     else {

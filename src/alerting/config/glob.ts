@@ -104,7 +104,8 @@ function nextToken(rest: string): readonly [string, string] {
 
 /** In Go, a range that runs backwards, such as `m-a` in `[team-a]`, is valid and empty. */
 function rangeOf(first: string, last: string): string {
-  const [from = 0, to = 0] = [first.codePointAt(0), last.codePointAt(0)]
+  const from = first.codePointAt(0) ?? 0
+  const to = last.codePointAt(0) ?? 0
   return from > to ? '' : `\\u{${from.toString(16)}}-\\u{${to.toString(16)}}`
 }
 

@@ -132,7 +132,8 @@ export async function loadWithoutCredentials(
   file: string,
   { mode, environment, overlayFile }: Pick<LoadOptions, 'mode' | 'environment' | 'overlayFile'>,
 ): Promise<DecodedConfig> {
-  const [text, overlay] = [await readText(file), await readOverlay(overlayFile)]
+  const text = await readText(file)
+  const overlay = await readOverlay(overlayFile)
   const loaded = await runChunked(decodeConfig(text, { file, mode, environment, overlay }))
   const { templates: templateSet, problems } = await loadTemplates(loaded)
   const errors = [...loaded.context.diagnostics.problems, ...problems]

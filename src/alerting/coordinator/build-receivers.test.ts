@@ -17,7 +17,10 @@ const config = configOf({
 function build(receiversWithIncidents: readonly string[], externalURL = () => 'http://tocsin.test') {
   const contexts: Pick<IntegrationContext, 'externalURL'>[] = []
   const { receivers } = buildReceivers(config, {
-    ...{ receiversWithIncidents, externalURL, clock: new ManualClock(), runComposeJob: undefined },
+    receiversWithIncidents,
+    externalURL,
+    clock: new ManualClock(),
+    runComposeJob: undefined,
     acknowledgements: { find: () => undefined },
     buildIntegration({ name, index, sendResolved }, context) {
       contexts.push(context)

@@ -293,7 +293,10 @@ export class Coordinator {
     const { bus, clock, groupTimers: timers, retention, turns } = this.#options
     const { deliveries, escalator, retiredPaths } = this.#services
     return {
-      ...{ bus, clock, retention, timers },
+      bus,
+      clock,
+      retention,
+      timers,
       startAt: () => this.#startAt,
       heldUntil: () => this.#heldUntil,
       notify: (notification, group) => flushGroup(notification, group, this.flushContext),

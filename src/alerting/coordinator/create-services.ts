@@ -57,15 +57,38 @@ export function createServices(options: ServiceOptions, owner: Owner): SharedSer
   const handovers = new Handovers({ bus, clock, rotas, current, onChange: () => deliveries.resolveFallbacks() })
   const unconfirmed = createUnconfirmed(options, owner)
   return {
-    ...{ alerts, bus, clock, retention, silences, startAt, traceFlush: options.traceFlush },
-    ...{ acknowledgements, deliveries, endedSilences, escalator, handovers, retiredPaths, rotas, unconfirmed },
+    alerts,
+    bus,
+    clock,
+    retention,
+    silences,
+    startAt,
+    traceFlush: options.traceFlush,
+    acknowledgements,
+    deliveries,
+    endedSilences,
+    escalator,
+    handovers,
+    retiredPaths,
+    rotas,
+    unconfirmed,
   }
 }
 
 function createDeliveries(options: ServiceOptions, owner: Owner, rotas: RotaStore): DeliveryChain {
   const { alerts, bus, clock, externalURL, notificationLog, random, records, retention, traceStage, turns } = options
   return new DeliveryChain({
-    ...{ alerts, bus, clock, externalURL, notificationLog, random, records, retention, rotas, traceStage, turns },
+    alerts,
+    bus,
+    clock,
+    externalURL,
+    notificationLog,
+    random,
+    records,
+    retention,
+    rotas,
+    traceStage,
+    turns,
     startAt: owner.startAt,
     isAcknowledged: (notification) => owner.services().acknowledgements.covers(notification),
     currentState: createCurrentState(options, owner),
@@ -87,7 +110,8 @@ function createCurrentState(options: ServiceOptions, { services, context, curren
     withDeliveryHints: (notification) => withDeliveryHints(notification, context()),
     groupOf: (notification) => alertsInGroupOf(notification, current().dispatcher),
     awaitsResend: ({ labels }) => {
-      const [alert, now] = [alerts.get(labels.fingerprint), clock.now()]
+      const alert = alerts.get(labels.fingerprint)
+      const now = clock.now()
       return alert !== undefined && services().unconfirmed.waitsUntil(alert, now) > now
     },
     isOutdated: (alert) => isNoticeOutdated?.(alert) === true,
@@ -97,7 +121,10 @@ function createCurrentState(options: ServiceOptions, { services, context, curren
 function createAcknowledgements(options: ServiceOptions, { loaded, current }: Owner): AcknowledgementStore {
   const { alerts, bus, clock, records, turns } = options
   return new AcknowledgementStore({
-    ...{ alerts, bus, clock, records },
+    alerts,
+    bus,
+    clock,
+    records,
     settling: () => turns.settling?.(),
     groupsOf: ({ labels }) => loaded()?.dispatcher.groupsOf(labels) ?? [],
     routesOf: (labels) => {
@@ -114,7 +141,17 @@ function createEscalator(
   { acknowledgements, deliveries, rotas }: Pick<SharedServices, 'acknowledgements' | 'deliveries' | 'rotas'>,
 ): Escalator {
   return new Escalator({
-    ...{ acknowledgements, alerts, bus, clock, current, isAlone, peerTimeout, records, rotas, scheduler, silences },
+    acknowledgements,
+    alerts,
+    bus,
+    clock,
+    current,
+    isAlone,
+    peerTimeout,
+    records,
+    rotas,
+    scheduler,
+    silences,
     startAt,
     delivery: deliveries.rotaDelivery,
     currentState: deliveries.currentState,

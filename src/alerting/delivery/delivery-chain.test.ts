@@ -35,7 +35,12 @@ function setUp(answers: readonly Answer[] = [], policies: readonly DeliveryPolic
   const alerts = new AlertStore({ clock, bus, storage, gcInterval: hour, perAlertnameLimit: 0 })
   void alerts.put([db1])
   const chain = new DeliveryChain({
-    ...{ clock, bus, notificationLog, records, retention: day, turns: soleTurns },
+    clock,
+    bus,
+    notificationLog,
+    records,
+    retention: day,
+    turns: soleTurns,
     alerts,
     rotas: new RotaStore({ clock, bus, records, isAlone: () => true }),
     currentState: currentStateOf([db1]),
@@ -73,7 +78,8 @@ test.each([
 
 test('a notice leaves the outbox as soon as its dead letter is sent', async () => {
   const { chain, clock, eventsOf } = setUp([refused])
-  const [failures, ended] = [eventsOf('notification failed'), eventsOf('notice ended')]
+  const failures = eventsOf('notification failed')
+  const ended = eventsOf('notice ended')
   await chain.sendNotice({ id: '1', receiver: 'team', labels: { alertname: 'Reminder' }, annotations: {} })
   await clock.advance(minute)
   const { notification = flushOf([]) } = failures[0]?.refused ?? {}

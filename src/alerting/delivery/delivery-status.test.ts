@@ -99,7 +99,8 @@ test.each<[string, Scene, DeliveryStatus]>([
   ],
 ])('without a digest, an alert %s', expectStatus)
 
-const [isNew, isKnown] = [{ queued: { isNew: true } }, { queued: { isNew: false } }]
+const isNew = { queued: { isNew: true } }
+const isKnown = { queued: { isNew: false } }
 
 test.each<[string, Scene, DeliveryStatus]>([
   ['is held', { log: [heldEntry()], ...isNew }, waiting],

@@ -230,7 +230,13 @@ function setUpLoads() {
   }
   const load = (alerts: readonly Alert[], changes: Partial<Route> = {}, previous?: Dispatcher) => {
     const dispatcher = new Dispatcher({
-      ...{ clock, bus, timers, notify, retention: hour, startAt: () => 0, onGroupStop: () => {} },
+      clock,
+      bus,
+      timers,
+      notify,
+      retention: hour,
+      startAt: () => 0,
+      onGroupStop: () => {},
       route: { ...route, groupBy: [], ...changes },
     })
     dispatcher.adoptGroups(previous, alerts, clock.now())

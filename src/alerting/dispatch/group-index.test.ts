@@ -13,14 +13,17 @@ const groupWith = (fields: Partial<Group>) =>
   ({ route: routeTo('team'), labels, key, hasForeignKey: false, ...fields }) as Group
 
 test('a group is found by the labels of any of its alerts, and only on its route', () => {
-  const [index, group] = [new GroupIndex(), groupWith({})]
+  const index = new GroupIndex()
+  const group = groupWith({})
   index.add(group)
   expect(index.find(group.route, LabelSet.fromRecord({ alertname: 'A', instance: 'db-1' }))).toBe(group)
   expect(index.find(routeTo('other'), labels)).toBeUndefined()
 })
 
 test('the groups with one key are found while they come and go', () => {
-  const [index, first, second] = [new GroupIndex(), groupWith({}), groupWith({ route: routeTo('other') })]
+  const index = new GroupIndex()
+  const first = groupWith({})
+  const second = groupWith({ route: routeTo('other') })
   index.add(first)
   expect(index.withKey(key)).toEqual([first])
   index.add(second)

@@ -22,11 +22,22 @@ function setUp(alerts = [firing], options: Partial<GroupOptions> = {}, startAt =
       flushes.push(timeOf(now))
       return answer()
     },
-    ...{ onTimerChange: vi.fn(), onResolved: vi.fn(), onEmpty: vi.fn(), onStop: vi.fn() },
+    onTimerChange: vi.fn(),
+    onResolved: vi.fn(),
+    onEmpty: vi.fn(),
+    onStop: vi.fn(),
   } satisfies GroupOwner
   const group = new Group({
-    ...{ route, labels: LabelSet.empty, name: 'name', key: '{}:{}', clock, owner, retention: hour },
-    ...{ openedAt: clock.now(), firstFlush: at('03:01'), ...options },
+    route,
+    labels: LabelSet.empty,
+    name: 'name',
+    key: '{}:{}',
+    clock,
+    owner,
+    retention: hour,
+    openedAt: clock.now(),
+    firstFlush: at('03:01'),
+    ...options,
   })
   for (const alert of alerts) group.insert(alert)
   /** Lets the next notification hang. Returns a function that delivers it. */

@@ -214,7 +214,8 @@ function explainDestinations(
 }
 
 function around(at: Instant, messages: Generator<Forecast>): ExplainedTarget['around'] {
-  let [last, count]: [Forecast | undefined, number] = [undefined, 0]
+  let last: Forecast | undefined
+  let count = 0
   for (const next of messages) {
     if (next.at > at) return { last, next }
     if (++count === maxMessages) return undefined

@@ -36,7 +36,8 @@ export class Handovers {
   check(): void {
     const { clock, rotas, current } = this.#options
     const { route: root, timeIntervals } = current().config
-    const [now, last] = [clock.now(), this.#last]
+    const now = clock.now()
+    const last = this.#last
     const onCall = new Map(rotas.all.keys().map((name) => [name, rotas.resolve(name, now)]))
     const shifts = [...walkRoutes(root).filter((route) => isShift(route, timeIntervals))]
     this.#last = { at: now, onCall }

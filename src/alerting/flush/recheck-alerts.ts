@@ -26,7 +26,8 @@ export function recheckAlerts(
   const removedRoute = { ...context.generation.config.route, muteTimeIntervals: [], activeTimeIntervals: [] }
   const sources = { ...context, now: context.clock.now(), removedRoute }
   const rechecks = copies.map((copy) => {
-    const [alert, scope] = [currentVersion(copy, sources), scopeOf(copy)]
+    const alert = currentVersion(copy, sources)
+    const scope = scopeOf(copy)
     return { alert, scope, routes: routesOf(alert, scope, sources) }
   })
   const unsuppressed = unsuppressedByRoute(rechecks, sources)

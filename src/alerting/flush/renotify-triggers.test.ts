@@ -7,7 +7,8 @@ import { timestampOf } from '../../model/time/timestamp.ts'
 import type { EscalationState } from '../escalation/escalation-state.ts'
 import { type RenotifyTriggers, withRenotify } from './renotify-triggers.ts'
 
-const [early, late] = [timeOfDay('10:10'), timeOfDay('10:30')]
+const early = timeOfDay('10:10')
+const late = timeOfDay('10:30')
 /** All alerts have begun to fire at this time. */
 const start = timeOfDay('10:20')
 const begun = (names: string) => alertsOf(names).map((alert) => ({ ...alert, startsAt: timestampOf(start) }))

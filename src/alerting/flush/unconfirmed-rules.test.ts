@@ -60,7 +60,8 @@ test('a notification with only resolutions is not unconfirmed without a downtime
 })
 
 test('alerts that were not due before stay so, and are listed once', () => {
-  const [a, b] = [labelsOf('A').fingerprint, labelsOf('B').fingerprint]
+  const a = labelsOf('A').fingerprint
+  const b = labelsOf('B').fingerprint
   const notification = { ...afterReboot('A B', 'A'), notDue: [b, a] }
   expect(withUnconfirmed(notification, isIn('A'), noon).notDue).toEqual([b, a])
 })

@@ -154,7 +154,8 @@ test.each(cases)('$name', ({ rules, sources, target, by }) => {
 
 test('when a source resolves, another one with equal labels still inhibits', () => {
   const inhibitor = new Inhibitor([rule('severity="critical"', 'severity="warning"', ['cluster'])])
-  const [first, second] = [alert({ ...critical, n: '1' }, 9 * minute), alert({ ...critical, n: '2' })]
+  const first = alert({ ...critical, n: '1' }, 9 * minute)
+  const second = alert({ ...critical, n: '2' })
   inhibitor.alertChanged(first, now)
   inhibitor.alertChanged(second, now)
   inhibitor.alertChanged(alert({ ...critical, n: '1' }, -1), now)

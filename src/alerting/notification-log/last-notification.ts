@@ -260,7 +260,8 @@ export class LastNotification {
       const added = byIdentity.keys().filter((identity) => byIdentity.get(identity)?.status === status)
       return [...new Set([...kept, ...added])]
     }
-    const [firing, resolved] = [listOf('firing'), listOf('resolved')]
+    const firing = listOf('firing')
+    const resolved = listOf('resolved')
     const { hold = { dueAt, hasIncident: this.has('firing'), sentAt: undefined } } = this
     const isUnsent = (identity: string): boolean => byIdentity.get(identity)?.isSent === false
     const isDropped = hold.sentAt !== undefined && !hold.isDropped && this.has('firing') && entry.firing.every(isUnsent)

@@ -4,8 +4,14 @@ import { entryFormat, entryKey, integrationIn, type LogEntry } from './log-entry
 const groupKey = '{}:{alertname="A"}'
 const entry: LogEntry = {
   key: entryKey(groupKey, { receiver: 'team', name: 'webhook', index: 0 }),
-  ...{ groupKey, receiver: 'team', integration: 'webhook', index: 0 },
-  ...{ at: 10, expiresAt: 20, firing: ['a'], resolved: ['b'] },
+  groupKey,
+  receiver: 'team',
+  integration: 'webhook',
+  index: 0,
+  at: 10,
+  expiresAt: 20,
+  firing: ['a'],
+  resolved: ['b'],
 }
 const onDisk = (written: LogEntry): object => JSON.parse(JSON.stringify(entryFormat.encode(written)))
 

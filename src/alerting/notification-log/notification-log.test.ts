@@ -119,7 +119,8 @@ describe('NotificationLog', () => {
 
 describe('entries of another instance of the cluster', () => {
   it('are taken over if they are newer and have not expired', async () => {
-    const [here, there] = [setUp(), setUp()]
+    const here = setUp()
+    const there = setUp()
     await there.log.record(there.delivered())
     const [entry] = [...there.log.entries()]
     if (entry === undefined) throw new Error('nothing was recorded')
@@ -131,7 +132,8 @@ describe('entries of another instance of the cluster', () => {
   })
 
   it('are replaced by an entry that is newer for all instances, even if the clock of the other one is ahead', async () => {
-    const [here, there] = [setUp(), setUp()]
+    const here = setUp()
+    const there = setUp()
     await there.log.record(there.delivered({ at: there.clock.now() + minute }))
     here.log.merge([...there.log.entries()])
     await here.log.record(here.delivered({ firing: ['e'] }))
@@ -166,7 +168,8 @@ describe('an entry that expires after eight hours', () => {
   })
 
   it('lasts longer once another instance has renewed it', async () => {
-    const [here, there] = [setUp(), setUp()]
+    const here = setUp()
+    const there = setUp()
     await there.log.record(there.delivered())
     here.log.merge([...there.log.entries()])
     there.log.retain(key)
@@ -177,7 +180,8 @@ describe('an entry that expires after eight hours', () => {
 
 describe('a correction', () => {
   it('is taken over by the other instances', async () => {
-    const [here, there] = [setUp(), setUp()]
+    const here = setUp()
+    const there = setUp()
     await here.log.record(here.delivered())
     there.log.merge([...here.log.entries()])
     await here.log.correct(key, { firing: ['a'] })

@@ -25,7 +25,10 @@ function openPipeline() {
   for (const source of alertsOf('HostDown'))
     inhibitor.alertChanged({ ...source, endsAt: timestampOf(timeOfDay('12:04')) }, noon)
   const pipeline = new Pipeline({
-    ...{ bus, inhibitor, timeIntervals, receiverLabels: new Map() },
+    bus,
+    inhibitor,
+    timeIntervals,
+    receiverLabels: new Map(),
     silences: {
       silencedBy: (labels, at) =>
         /Silenced|Both/.test(labels.get('alertname')) && at < timeOfDay('13:00') ? ['s'] : [],

@@ -66,7 +66,8 @@ test('the index finds the same routes as matching every child in turn', () => {
     const root = grow(3)
     for (let asked = 0; asked < 40; asked++) {
       const labels = randomLabels(random)
-      const [found, wanted] = [matchRoutes(root, labels), scan(root, labels)]
+      const found = matchRoutes(root, labels)
+      const wanted = scan(root, labels)
       expect(found.length).toBe(wanted.length)
       expect(found.every((route, i) => route === wanted[i])).toBe(true)
     }

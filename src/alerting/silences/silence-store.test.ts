@@ -304,7 +304,8 @@ describe('SilenceStore with concurrent requests', () => {
 
 describe('silences of another instance of the cluster', () => {
   const setUpTwo = async () => {
-    const [here, there] = [setUp(), setUp()]
+    const here = setUp()
+    const there = setUp()
     const id = await set(there.store, silence(there.clock))
     const rows = (): readonly SilenceRow[] => [...there.store.rows.values()]
     await here.store.merge(rows())

@@ -41,7 +41,8 @@ export class RejectedPosts {
 
   /** Returns until when an alert must not time out because the last rejected post may have been its resend, or 0. */
   extendUntil(alert: Alert): Instant {
-    const [updatedAt, validity] = [alert.updatedAt.at, validityOf(alert)]
+    const updatedAt = alert.updatedAt.at
+    const validity = validityOf(alert)
     const until = this.#lastAt + Math.min(shareOfValidity * validity, 2 * maxResendWait)
     const isAccepted = (this.#acceptedAt.get(originOf(alert)) ?? 0) > updatedAt + validity / 2
     // A client with a wrong password may be rejected for years. An alert that was accepted after those rejections began

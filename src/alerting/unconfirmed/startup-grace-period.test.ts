@@ -27,7 +27,9 @@ function setUp(hasUnknownIncidents: boolean) {
       {
         labels: LabelSet.fromRecord({ alertname: 'A' }),
         annotations: LabelSet.empty,
-        ...{ startsAt, endsAt: timestampOf(now + endsIn), updatedAt: timestampOf(now) },
+        startsAt,
+        endsAt: timestampOf(now + endsIn),
+        updatedAt: timestampOf(now),
         generatorURL: 'http://prometheus',
         timeout: false,
       },
@@ -65,7 +67,10 @@ function startAt(time: string, { lastPost, isCopy = false, storage = memoryStora
   const clock = new ManualClock(at(time))
   const stored = lastPost ? [postedAt(lastPost, { name: 'Stored' })] : []
   const period = new StartupGracePeriod({
-    ...{ clock, storage, startedAt: clock.now(), config: () => config },
+    clock,
+    storage,
+    startedAt: clock.now(),
+    config: () => config,
     alerts: {
       includingPendingResolves: () => stored,
       find: () => undefined,

@@ -27,7 +27,8 @@ const labelsOf = (name: string) => postedAt('03:00', { name }).labels
 
 /** Starts an instance with real alerts, groups and inhibition. Its methods are about `DiskFull` by default. */
 function startAt(time: string, { storage = memoryStorage(), delayUntil = time } = {}) {
-  const [clock, bus] = [new ManualClock(at(time)), new EventBus()]
+  const clock = new ManualClock(at(time))
+  const bus = new EventBus()
   const scheduler = new FairScheduler(clock)
   const alerts = new AlertStore({ clock, bus, storage, gcInterval: 24 * hour, perAlertnameLimit: 0 })
   const inhibitor = new Inhibitor(config.inhibitRules, (labels): Instant => unconfirmed.inhibitedUntil(labels))
@@ -36,8 +37,13 @@ function startAt(time: string, { storage = memoryStorage(), delayUntil = time } 
   const awaited: number[] = []
   bus.on('resends awaited', (event) => awaited.push(event.alerts))
   const dispatcher = new Dispatcher({
-    ...{ clock, bus, route: config.route, timers: new GroupTimers({ clock, storage }), retention: hour },
-    ...{ startAt: () => at(delayUntil), onGroupStop: () => {} },
+    clock,
+    bus,
+    route: config.route,
+    timers: new GroupTimers({ clock, storage }),
+    retention: hour,
+    startAt: () => at(delayUntil),
+    onGroupStop: () => {},
     notify: async (notification, group) => {
       flushes[group.labels.get('alertname')]?.push(timeOf(notification.now))
       unconfirmed.scheduleEarlyFlush(group, notification)
@@ -49,7 +55,14 @@ function startAt(time: string, { storage = memoryStorage(), delayUntil = time } 
     dispatcher.dispatch(changed, now)
   }
   const unconfirmed: UnconfirmedAlerts = new UnconfirmedAlerts({
-    ...{ clock, bus, storage, scheduler, alerts, onChange, startedAt: at(time), startAt: at(delayUntil) },
+    clock,
+    bus,
+    storage,
+    scheduler,
+    alerts,
+    onChange,
+    startedAt: at(time),
+    startAt: at(delayUntil),
     notificationLog: { openReceivers: () => new Set() },
     current: () => ({ config, dispatcher, inhibitor }),
   })
@@ -60,7 +73,17 @@ function startAt(time: string, { storage = memoryStorage(), delayUntil = time } 
   const runUntil = (end: string) => clock.advanceTo(at(end))
   const stored = (name = 'DiskFull') => alerts.get(labelsOf(name).fingerprint)
   return {
-    ...{ clock, bus, storage, scheduler, alerts, unconfirmed, receiver, flushes, awaited, runUntil, stored },
+    clock,
+    bus,
+    storage,
+    scheduler,
+    alerts,
+    unconfirmed,
+    receiver,
+    flushes,
+    awaited,
+    runUntil,
+    stored,
     end: (name?: string) => timeOf(stored(name)?.endsAt.at),
     post: async (arrival: string, post?: Post) => {
       await runUntil(arrival)

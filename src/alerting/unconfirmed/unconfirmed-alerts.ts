@@ -105,12 +105,14 @@ export class UnconfirmedAlerts {
   async rejected(): Promise<void> {
     const { alerts, clock, scheduler } = this.#options
     if (!this.#rejections.rejected(clock.now())) return
-    const [all, budget] = [[...alerts.all()], scheduler.startJob()]
+    const all = [...alerts.all()]
+    const budget = scheduler.startJob()
     for (let first = 0; first < all.length; first += sliceSize) {
       if (first > 0) await budget.yield()
       const now = clock.now()
       const extended = all.slice(first, first + sliceSize).flatMap((alert) => {
-        const [end, until] = [alert.endsAt.at, this.#rejections.extendUntil(alert)]
+        const end = alert.endsAt.at
+        const until = this.#rejections.extendUntil(alert)
         const isDue = now < end && end < until && until - end >= minGain * (until - now)
         if (isDue || (alert.extension && now < end)) this.#rejectedUntil = Math.max(this.#rejectedUntil, until)
         return isDue && alerts.get(alert.labels.fingerprint) === alert ? withEnd(alert, until) : []
@@ -217,7 +219,8 @@ export class UnconfirmedAlerts {
   /** Extends the alerts that another instance has passed on. Prometheus may reach only that one, which may be down. */
   #extendCopies(candidates: Iterable<Alert>): void {
     const { alerts, clock } = this.#options
-    const [since, now] = [this.receivingSince, clock.now()]
+    const since = this.receivingSince
+    const now = clock.now()
     const isOld = (alert: Alert): boolean => isFromRule(alert) && alert.updatedAt.at <= since && alert.endsAt.at > now
     const copies = Iterator.from(candidates).filter((alert) => isOld(alert) && alerts.isCopy(alert.labels.fingerprint))
     this.#extend(copies, () => since + maxUnconfirmedTime)

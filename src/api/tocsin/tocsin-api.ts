@@ -54,7 +54,10 @@ export const tocsinApi: FastifyPluginCallback<TocsinApiOptions> = (server, { dep
 function tocsinRequest(request: FastifyRequest, reply: FastifyReply): TocsinRequest<Record<string, unknown>> {
   const { url, headers, body, caller } = request
   return {
-    ...{ url, headers, body, caller },
+    url,
+    headers,
+    body,
+    caller,
     // The router and the validators have made these objects.
     params: request.params as Record<string, string>,
     query: request.query as Record<string, unknown>,

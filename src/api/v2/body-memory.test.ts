@@ -38,7 +38,9 @@ test('a body waits for memory until an older one is handled, however long that t
 
 test('without memory, bodies arrive one after another', () => {
   const { memory, log, begin } = setUp(0)
-  const [a, b] = [begin('a', 0), begin('b', 0), begin('c', 0)]
+  const a = begin('a', 0)
+  const b = begin('b', 0)
+  begin('c', 0)
   memory.add(a as BodySource, 30 * mebibyte)
   expect(log.splice(0)).toEqual(['b waits', 'c waits'])
   memory.release(a as BodySource)

@@ -28,7 +28,10 @@ function setUp() {
 
 test('large bodies are read one after another, and small ones meanwhile', async () => {
   const { begin, handled } = setUp()
-  const [first, second, small, chunked] = [begin('first', 3), begin('second', 2), begin('small', 1), begin('chunked')]
+  const first = begin('first', 3)
+  const second = begin('second', 2)
+  const small = begin('small', 1)
+  const chunked = begin('chunked')
   for (const body of [second, small, chunked]) {
     body.write(1)
     body.end()
@@ -43,7 +46,9 @@ test('large bodies are read one after another, and small ones meanwhile', async 
 
 test('a body of unknown size waits when it becomes large', async () => {
   const { begin, handled } = setUp()
-  const [first, chunked, last] = [begin('first', 3), begin('chunked'), begin('last', 2)]
+  const first = begin('first', 3)
+  const chunked = begin('chunked')
+  const last = begin('last', 2)
   chunked.write(1.5)
   chunked.write(1.5)
   chunked.end()

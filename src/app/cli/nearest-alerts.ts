@@ -24,7 +24,8 @@ function score(labels: Labels, matcher: Matcher): number {
   const value = Object.hasOwn(labels, matcher.name) ? (labels[matcher.name] ?? '') : ''
   if (matcher.matches(value)) return 2
   if (matcher.type.startsWith('!') || matcher.value === '') return 0
-  const [typed, actual] = [matcher.value.toLowerCase().replace(/\.?\*$/, ''), value.toLowerCase()]
+  const typed = matcher.value.toLowerCase().replace(/\.?\*$/, '')
+  const actual = value.toLowerCase()
   const isSimilar = actual.includes(typed) || nearestName(typed, [actual]) !== undefined
   return isSimilar || Object.values(labels).includes(matcher.value) ? 1 : 0
 }

@@ -54,8 +54,12 @@ class Instances extends VirtualPeers {
     }
     const record = (groupKey: string): Promise<void> =>
       notificationLog.record({
-        ...{ groupKey, integration, at: clock.now(), repeatInterval: hour },
-        ...{ firing: [alert.fingerprint], resolved: [] },
+        groupKey,
+        integration,
+        at: clock.now(),
+        repeatInterval: hour,
+        firing: [alert.fingerprint],
+        resolved: [],
       })
     return { cluster, silences, notificationLog, events, silence, record, disk }
   }

@@ -121,7 +121,9 @@ test('after a failure and its pause, the next member attempts', async () => {
 test('when an integration works again, its other notifications are attempted at once, but only after every other failure', async () => {
   const { clock, order, of, take } = await setUp(names)
   const keyOf = (group: string, integration = 'team/webhook/0'): string => `{}:{alertname="${group}"}:${integration}`
-  const [failing, other, recovered] = [keyOf('A'), keyOf('A', 'team/email/0'), keyOf('B')]
+  const failing = keyOf('A')
+  const other = keyOf('A', 'team/email/0')
+  const recovered = keyOf('B')
   const failAndWait = async (key: string): Promise<void> => {
     of(first).fail(key, 30 * second)
     await settle()

@@ -8,8 +8,12 @@ import { hour, second } from '../../model/time/instant.ts'
 import type { Member } from '../memberlist/member-table.ts'
 import { PeerFinder } from './peer-finder.ts'
 
-const [self, b, c] = ['192.0.2.1', '192.0.2.2', '192.0.2.3']
-const [self6, b6, c6] = ['2001:db8::1', '2001:db8::2', '2001:db8::3']
+const self = '192.0.2.1'
+const b = '192.0.2.2'
+const c = '192.0.2.3'
+const self6 = '2001:db8::1'
+const b6 = '2001:db8::2'
+const c6 = '2001:db8::3'
 
 /** The finder reads only these fields. */
 const memberAt = (ip: string) => ({ ip, port: 9094, name: ip }) as Member

@@ -43,7 +43,8 @@ const part = recorded?.body ?? Buffer.alloc(0)
 const fullState = Buffer.concat([Buffer.of(0x0a, 0x80 | (part.length & 0x7f), part.length >> 7), part])
 
 test('the silence of an Alertmanager comes back as it was', async () => {
-  const [one, other] = [setUp(), setUp()]
+  const one = setUp()
+  const other = setUp()
   await one.state.mergeState(fullState)
   expect(one.silences.list()).toMatchObject([{ createdBy: 'x', comment: 'y', matchers: [{ name: 'a', value: 'b' }] }])
   await other.state.mergeState(await one.state.encodeState())

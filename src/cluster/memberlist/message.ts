@@ -214,7 +214,8 @@ export function encodeIp(ip: string): Buffer {
   if (isIPv4(ip)) return Buffer.from(ip.split('.').map(Number))
   const [head = '', tail] = ip.replace(/%.*$/, '').split('::')
   const groups = (text: string): number[] => (text === '' ? [] : text.split(':').flatMap(groupValues))
-  const [first, last] = [groups(head), groups(tail ?? '')]
+  const first = groups(head)
+  const last = groups(tail ?? '')
   const zeros = new Array(tail === undefined ? 0 : 8 - first.length - last.length).fill(0)
   const bytes = Buffer.alloc(16)
   for (const [index, group] of [...first, ...zeros, ...last].entries()) bytes.writeUInt16BE(group, 2 * index)

@@ -28,10 +28,16 @@ async function setUp({ postedLater = 0 } = {}) {
     new AlertEnds({ ...parts, hasOthers: true, groupsWithKey: () => [{ alerts: alerts.all() }] })
     return parts
   }
-  const [here, there] = [instance(), instance()]
+  const here = instance()
+  const there = instance()
   const postedAt = (at: number): Alert => ({
-    ...{ labels, annotations: LabelSet.empty, generatorURL: 'http://prometheus', timeout: false },
-    ...{ startsAt: timestampOf(clock.now()), updatedAt: timestampOf(at), endsAt: timestampOf(at + 4 * minute) },
+    labels,
+    annotations: LabelSet.empty,
+    generatorURL: 'http://prometheus',
+    timeout: false,
+    startsAt: timestampOf(clock.now()),
+    updatedAt: timestampOf(at),
+    endsAt: timestampOf(at + 4 * minute),
   })
   const alert = postedAt(clock.now())
   here.alerts.replace([withEnd(postedAt(clock.now() + postedLater), clock.now() + 15 * minute)])

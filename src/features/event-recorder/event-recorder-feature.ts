@@ -13,7 +13,8 @@ export async function eventRecorderFeature(needs: Needs): Promise<Contribution> 
   const { logger, options } = needs
   if (!options.features.eventRecorder) return {}
   const recorder = (await import('./start-event-recorder.ts')).startEventRecorder(needs)
-  const [failures, drops] = [logger.throttled(), logger.throttled()]
+  const failures = logger.throttled()
+  const drops = logger.throttled()
   return {
     ...recorderMetrics(recorder),
     logLines: {

@@ -84,7 +84,8 @@ test('events wait for the first outputs, and all outputs get them', async () => 
 
 test('an output that fails does not affect the others', async () => {
   const { recorder, reports } = open()
-  const [failing, working] = [memoryOutput('failing'), memoryOutput()]
+  const failing = memoryOutput('failing')
+  const working = memoryOutput()
   failing.write = async () => Promise.reject(new Error('disk full'))
   recorder.setOutputs([failing, working])
   await recorder[Symbol.asyncDispose]()
@@ -103,12 +104,11 @@ test('each output gets its schema, in JSON and in Protocol Buffers', async () =>
   const { recorder, bus } = open()
   const outputs = [memoryOutput('old'), memoryOutput('new', 'v2')]
   recorder.setOutputs(outputs)
-  const [disk, load] = [deliveredAlert({ alertname: 'Disk' }), deliveredAlert({ alertname: 'Load' })]
+  const disk = deliveredAlert({ alertname: 'Disk' })
+  const load = deliveredAlert({ alertname: 'Load' })
   const { notification, alerts, reason } = deliveryOf([disk])
-  const [whole, silenced] = [
-    { ...notification, alerts: [disk, load] },
-    [{ fingerprint: load.labels.fingerprint, by: [] }],
-  ]
+  const whole = { ...notification, alerts: [disk, load] }
+  const silenced = [{ fingerprint: load.labels.fingerprint, by: [] }]
   // The recorder needs no further fields of these events.
   bus.emit({
     type: 'notification stopped',

@@ -50,7 +50,9 @@ export async function explainFromHistory(
   const groups =
     question.groups ??
     routing?.groups.map(({ route: { receiver, id }, groupKey }) => ({
-      ...{ receiver, routeId: id, groupKey },
+      receiver,
+      routeId: id,
+      groupKey,
       hasIntegrations: !routing.emptyReceivers.has(receiver),
     }))
   const loadedAt = (await deps.history.configAt(at))?.at ?? 0

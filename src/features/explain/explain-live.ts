@@ -114,7 +114,9 @@ async function firingOutcomes(
   const live = groups.flatMap((group) => presentOutcomes(context, group))
   const { history } = deps
   const routed = groups.map(({ route: { receiver, id }, groupKey, destinations }) => ({
-    ...{ receiver, routeId: id, groupKey },
+    receiver,
+    routeId: id,
+    groupKey,
     hasIntegrations: destinations[0]?.targets.length !== 0,
   }))
   const recorded = await unlessUnavailable(

@@ -31,12 +31,19 @@ export async function explainPast(
   if (routing === undefined) return { facts, outcomes, additions, groups: [] }
   const { config, routes } = routing
   const groups = routing.groups.map(({ route, groupKey, labels }) => ({
-    ...{ receiver: route.receiver, routeId: route.id, ...originOf(route), groupKey, labels: labels.toJSON() },
+    receiver: route.receiver,
+    routeId: route.id,
+    ...originOf(route),
+    groupKey,
+    labels: labels.toJSON(),
     suppressions: outcomes.flatMap((row) => (row.routeId === route.id && row.suppression) || []).slice(0, 1),
     integrations: [],
   }))
   return {
-    ...{ facts, outcomes, additions, routes: wireTrace(routes) },
+    facts,
+    outcomes,
+    additions,
+    routes: wireTrace(routes),
     config: { file: config.file, loadedAt: isoTime(config.at) },
     groups: facts.state === 'firing' ? groups : [],
   }

@@ -63,7 +63,13 @@ export async function readEpisode(history: HistoryReader, question: Question): P
   const gaps = near.filter((gap) => (gap.from ?? at) <= at)
   const hasFired = start !== undefined || decisions.some((entry) => entry.at <= at && entry.isEnd !== true)
   return {
-    ...{ at, start, end, hasArrivedEnded, decisions, gaps, isOver },
+    at,
+    start,
+    end,
+    hasArrivedEnded,
+    decisions,
+    gaps,
+    isOver,
     state: end !== undefined ? 'ended' : hasFired ? 'firing' : await absentOrUnknown(history, at),
     completeUntil: from === undefined || pages.some(({ next }) => next) ? 0 : Math.min(...gaps.map(startOfUncertainty)),
     mayLackAttempts: near.some(({ cause, to }) => cause === 'killed' && to > at),

@@ -46,7 +46,8 @@ export function recordedOutcomes(
       isHeldFromIndirectPath &&
       entries.findLast((each) => each.kind === 'notification held' && each.receiver === receiver)
     const path = pathOfKey((held || entry).groupKey)
-    const [rota, failed] = [path.rota?.name, fallbackFor(path)]
+    const rota = path.rota?.name
+    const failed = fallbackFor(path)
     return defined(failed === undefined ? { rota, escalatedFrom: path.step?.from } : { rota, fallbackFor: failed })
   }
   const byPath = Map.groupBy(entries, (entry) => JSON.stringify(pathOf(entry)))

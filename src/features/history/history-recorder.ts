@@ -158,7 +158,10 @@ export class HistoryRecorder implements AsyncDisposable {
     const alerts = leftOut.length === 0 ? event.alerts : [...new Set(event.alerts).difference(new Set(leftOut))]
     const ended = endedAmong(alerts)
     const details = {
-      ...{ reason, attempts, took, ended },
+      reason,
+      attempts,
+      took,
+      ended,
       ...(insteadOf !== undefined && { insteadOf }),
       ...(failed !== undefined && { fallbackFor: failed }),
       ...(problem && { error: problem.error }),

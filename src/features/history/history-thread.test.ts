@@ -68,7 +68,8 @@ test('writing needs no thread and no database, not even after a restart', async 
 
 test('a large log is indexed when the server is no longer busy, by a thread that ends', async () => {
   await using scratch = await scratchDirectory()
-  const [clock, workers] = [new ManualClock(0), [] as Worker[]]
+  const clock = new ManualClock(0)
+  const workers = [] as Worker[]
   let utilization = 1
   await using history = open(`${scratch.path}/history.db`, { clock, workers, utilization: () => utilization })
   await history.write(largeBatch)

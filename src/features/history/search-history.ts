@@ -274,7 +274,8 @@ function sourceWithWords(database: Database.Database, words: string): Source {
   const idRange = database.prepare<(string | number)[], { first: number; last: number }>(
     'SELECT min(id) AS first, max(id) AS last FROM entries e WHERE (e.at, e.id) < (?, ?) AND (e.at, e.id) >= (?, ?)',
   )
-  const [entries, alerts] = [rowsWith('entry_text', words), rowsWith('alert_text', words)]
+  const entries = rowsWith('entry_text', words)
+  const alerts = rowsWith('alert_text', words)
   const isFrequent = database.prepare(`${alerts.sql} LIMIT ?`).all(...alerts.values, 1001).length > 1000
   return {
     ...allEntries,

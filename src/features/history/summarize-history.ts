@@ -179,7 +179,8 @@ class SummaryBuilder {
 
 function durationsOf(durations: readonly Duration[]): Pick<IntegrationSummary, 'medianTime' | 'longestTime'> {
   const sorted = durations.toSorted((a, b) => a - b)
-  const [median, longest] = [sorted[Math.floor(sorted.length / 2)], sorted.at(-1)]
+  const median = sorted[Math.floor(sorted.length / 2)]
+  const longest = sorted.at(-1)
   return median === undefined || longest === undefined ? {} : { medianTime: median, longestTime: longest }
 }
 

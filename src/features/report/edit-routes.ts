@@ -28,9 +28,11 @@ export function editRoutes(text: string, edits: readonly RouteEdit[]): string | 
 
 /** Returns the lines that an edit adds or replaces. Undefined if it cannot be made. */
 export function lineEdit(text: string, edit: RouteEdit): WireLineEdit | undefined {
-  const [before, after] = [text.split(/\r?\n/), editRoute(text, edit)?.split(/\r?\n/)]
+  const before = text.split(/\r?\n/)
+  const after = editRoute(text, edit)?.split(/\r?\n/)
   if (after === undefined) return undefined
-  let [start, end] = [0, 0]
+  let start = 0
+  let end = 0
   while (start < before.length && before[start] === after[start]) start++
   while (start + end < before.length && before.at(-1 - end) === after.at(-1 - end)) end++
   const lines = after.slice(start, after.length - end).join('\n')

@@ -45,7 +45,8 @@ function member(clock: ManualClock) {
  */
 async function pair() {
   const clock = new ManualClock()
-  const [a, b] = [member(clock), member(clock)]
+  const a = member(clock)
+  const b = member(clock)
   const schedule = a.store.nextVersion(draft, undefined)
   await a.store.set(schedule)
   await clock.advance(minute)

@@ -95,7 +95,8 @@ export class ManualClock implements Clock {
 
   /** Counts the timers that are due after `when`, by a binary search. */
   #countLater(when: Instant): number {
-    let [low, high] = [0, this.#entries.length]
+    let low = 0
+    let high = this.#entries.length
     while (low < high) {
       const middle = (low + high) >> 1
       if ((this.#entries[middle] as Entry).when > when) low = middle + 1

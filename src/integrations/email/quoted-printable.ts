@@ -34,7 +34,8 @@ export function writeQuotedPrintable(writeText: (write: WriteText) => void, writ
 /** Encodes a line, and breaks it softly if it is too long. */
 function encodeLine(line: string): string {
   const encoded = line.replaceAll('=', '=3D').replace(/[^\t -~]+|[\t ]$/g, encodeBytes)
-  let [broken, start] = ['', 0]
+  let broken = ''
+  let start = 0
   while (encoded.length - start > maxLineLength) {
     const full = start + maxLineLength
     // A soft line break must not split the three characters of a byte.

@@ -5,8 +5,9 @@
 import type { JsonValue } from '../../formats/go/json.ts'
 import { type Markup, markups, webAddress } from '../../model/message/markup.ts'
 
-/** Noncharacters of Unicode, which are meant for such internal use. */
-const [boldMark, linkMark] = ['\ufdd0', '\ufdd1']
+// The marks are noncharacters of Unicode, which are meant for such internal use.
+const boldMark = '\ufdd0'
+const linkMark = '\ufdd1'
 const marks = /[\ufdd0\ufdd1]/g
 
 /** What `elementsOf` reads. Tocsin's links have lines of their own, which need no escapes, and stay Markdown. */

@@ -53,7 +53,8 @@ export function shortenAnnotation(text: string, shortening: Shortening): string 
   const head = body.slice(0, end).replace(/[\ud800-\udbff]$/, '')
   // Without a blank, the ellipsis would become part of a URL before it.
   const marked = head + (head.lastIndexOf('://') > head.lastIndexOf(' ') ? ' ' : '') + ellipsis
-  const [openInHead, openInBody] = [closersOf(head), tail === '' ? [] : closersOf(body)]
+  const openInHead = closersOf(head)
+  const openInBody = tail === '' ? [] : closersOf(body)
   if (`${openInHead}` === `${openInBody}`) return marked + tail
   const closing = openInHead.filter((closer) => text.includes(closer, end)).join('')
   return marked + closing.replace('```', '\n```') + (openInBody.length === 0 ? tail : '')

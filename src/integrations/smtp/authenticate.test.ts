@@ -96,7 +96,8 @@ describe('PLAIN over an unencrypted connection', () => {
 
 describe('an initial response', () => {
   const xoauth2 = (token: string) => base64(`user=user\x01auth=Bearer ${token}\x01\x01`)
-  const [fits, long] = ['t'.repeat(348), 't'.repeat(349)]
+  const fits = 't'.repeat(348)
+  const long = 't'.repeat(349)
   test.each([
     ['that fits is on the line of AUTH', { token: fits }, ['235 ok'], [`AUTH XOAUTH2 ${xoauth2(fits)}`]],
     [

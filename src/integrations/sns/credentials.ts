@@ -50,7 +50,8 @@ export async function findCredentials(
     if (environment.AWS_WEB_IDENTITY_TOKEN_FILE) return webIdentityCredentials(environment, { region, requestAws })
   }
   const profile = await readSharedProfile(sigv4.profile, environment)
-  const [id, key] = [profile.get('aws_access_key_id'), profile.get('aws_secret_access_key')]
+  const id = profile.get('aws_access_key_id')
+  const key = profile.get('aws_secret_access_key')
   if (id && key) return { accessKeyId: id, secretAccessKey: key, sessionToken: profile.get('aws_session_token') }
   if (environment.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI || environment.AWS_CONTAINER_CREDENTIALS_FULL_URI)
     return containerCredentials(environment, requestAws)

@@ -92,7 +92,8 @@ export class LabelSet {
 
   /** Returns the labels for which `keep` returns true. */
   filter(keep: (name: string, value: string) => boolean): LabelSet {
-    const [names, values]: [string[], string[]] = [[], []]
+    const names: string[] = []
+    const values: string[] = []
     for (const [i, name] of this.#names.entries()) {
       const value = this.#values[i] as string
       if (!keep(name, value)) continue

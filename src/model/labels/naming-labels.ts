@@ -132,7 +132,8 @@ function endsBetweenWords(piece: string, index: number, pieces: readonly string[
  * the pod that was scraped, which has the name of its job. Many rules name them in every text.
  */
 export function isExporterLabel(name: string, labels: Pick<NamedValues, 'get'>): boolean {
-  const [job, pod] = [labels.get('job'), labels.get('pod')]
+  const job = labels.get('job')
+  const pod = labels.get('pod')
   const isOwn = (value: string): boolean =>
     /exporter|kube-state-metrics/.test(value) && value.replaceAll('_', '-').includes(job.replaceAll('_', '-'))
   // An exporter's address is that of what it measures, unless it reports on a whole cluster. Any other pod says more

@@ -104,8 +104,10 @@ export class ListSearch {
 function groupOf({ before, name, after }: ListEntry, compile: (source: string) => Test): Group {
   // `\b`, `^` and `$` depend on the neighbouring character, so their pattern also gets that character of the name.
   const overlapOf = (source: string): string => (name !== '' && /\\b|[$^]/.test(source) ? '.' : '')
-  const [first, last] = [overlapOf(before), overlapOf(after)]
-  const [fitsBefore, fitsAfter] = [compile(before + first), compile(last + after)]
+  const first = overlapOf(before)
+  const last = overlapOf(after)
+  const fitsBefore = compile(before + first)
+  const fitsAfter = compile(last + after)
   return {
     size: estimateSize(before + after),
     fits: (text, start) =>

@@ -41,7 +41,20 @@ test('a list is valid and matches exactly when the engine says so', bulk, () => 
     '$',
     '(a|1)',
     '(:1)?',
-    ...['(a)', '(a|K|)', '(a.)*', '(', ')', '|', '(?i)', '?', '[^a]', '\\W', '\\\\', '\\$', 'ſ', '.+'],
+    '(a)',
+    '(a|K|)',
+    '(a.)*',
+    '(',
+    ')',
+    '|',
+    '(?i)',
+    '?',
+    '[^a]',
+    '\\W',
+    '\\\\',
+    '\\$',
+    'ſ',
+    '.+',
   ]
   const texts = Array.from({ length: 120 }, () => some([...'aaaAkKs1.:\n\u212aſ😀'], 4))
   let matches = 0
@@ -49,7 +62,8 @@ test('a list is valid and matches exactly when the engine says so', bulk, () => 
     const names = Array.from({ length: 3 + random(2) }, () => some(pieces, 3)).join('|')
     const body = random(3) === 0 ? names : `${some(pieces, 1)}(${names})${some(pieces, 2)}`
     const source = some(['(?i)'], 1) + some(['^'], 1) + body + some(['$'], 1)
-    const [own, engine] = [attempt(() => new Regexp(source)), attempt(() => RE2JS.compile(`^(?:${source})$`))]
+    const own = attempt(() => new Regexp(source))
+    const engine = attempt(() => RE2JS.compile(`^(?:${source})$`))
     const expected = engine && texts.filter((text) => engine.test(text))
     expect([source, own && texts.filter((text) => own.matches(text))]).toEqual([source, expected])
     matches += expected?.length ?? 0

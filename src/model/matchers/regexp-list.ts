@@ -121,7 +121,8 @@ function expandLargestGroup(written: Sequence): readonly Sequence[] {
   const most = counts.reduce((one, other) => Math.max(one, other), 0)
   if (most < minAlternatives) return [pieces]
   const at = counts.indexOf(most)
-  const [before, after] = [pieces.slice(0, at), pieces.slice(at + 1)]
+  const before = pieces.slice(0, at)
+  const after = pieces.slice(at + 1)
   const added = most * (sourceOf(before.concat(after)).length + charactersPerPiece * pieces.length)
   const { length } = sourceOf(pieces)
   if (added > Math.min(limits.growth * length, limits.addedLength + 3 * length)) return [pieces]

@@ -118,7 +118,8 @@ function readList(text: string, offset: number): readonly Matcher[] {
   }
   for (take(separators); position < text.length; take(separators)) {
     const [, written = '', sign] = take(head) ?? fail('expected a matcher such as instance=db-1')
-    const [label, type] = [unquoted(written) ?? written, (sign === '==' ? '=' : sign) as MatchType]
+    const label = unquoted(written) ?? written
+    const type = (sign === '==' ? '=' : sign) as MatchType
     const start = position
     const inQuotes = take(quotedValue)?.[0]
     if (inQuotes === undefined) position = endAfter(text, position)

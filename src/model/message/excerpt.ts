@@ -52,14 +52,22 @@ interface Medium {
   readonly isBrief?: boolean
 }
 
-/** How many alerts come before the links, and how many have details at most. No one reads more of them. */
-const [few, maxDetails, all] = [3, 20, Number.POSITIVE_INFINITY]
+/** How many alerts come before the links. */
+const few = 3
+
+/** How many alerts have details at most. No one reads more of them. */
+const maxDetails = 20
+
+const all = Number.POSITIVE_INFINITY
 
 /** The changes that the receiver does not know yet. */
 const recentChanges: readonly Change[] = ['new', 'resolved', 'no longer reported']
 
-/** About what a separator takes, and the heading of a section with its count. */
-const [separatorLength, headingLength] = [3, 36]
+/** The approximate length of a separator. */
+const separatorLength = 3
+
+/** The approximate length of a section's heading with its count. */
+const headingLength = 36
 
 /** A text that is cut shorter says nothing. */
 const minText = 40

@@ -51,7 +51,8 @@ function rewriting(...rules: readonly (readonly [RegExp, Rewrite])[]): Rewrite {
 function withCodeSpans({ signs, text, url }: { signs: RegExp; text: Rewrite; url: Rewrite }): Rewrite {
   const escapeWord = (word: string, index: number): string => {
     const { 0: address = '', index: start = word.length } = webAddress.exec(word) ?? {}
-    const [before, after] = [word.slice(0, start), word.slice(start + address.length)]
+    const before = word.slice(0, start)
+    const after = word.slice(start + address.length)
     if (signs.test(`${index === 0 ? '' : ' '}${before}${address && 'u-'}${after}`)) return codeSpan(text(word))
     return text(before) + (address && url(address)) + text(after)
   }

@@ -16,8 +16,13 @@ function outline(
 ) {
   return outlineOf({
     alerts: alerts.map((alert, index) => ({ alert, status: 'firing', isNew: true, ...state(index) })),
-    ...{ kind: 'group', reason: 'first notification', receiver: 'team', externalURL: 'http://am.example' },
-    ...{ groupLabels, now: alerts[0]?.startsAt.at ?? 0, zone: undefined },
+    kind: 'group',
+    reason: 'first notification',
+    receiver: 'team',
+    externalURL: 'http://am.example',
+    groupLabels,
+    now: alerts[0]?.startsAt.at ?? 0,
+    zone: undefined,
   })
 }
 

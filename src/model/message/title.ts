@@ -12,8 +12,11 @@ import { nameAlerts } from './subject.ts'
 /** A longer title fills the screen of a phone. */
 const maxLength = 200
 
-/** The group's further labels fill a title up to the first length, but may always take the second. */
-const [usualLength, minRoomForLabels] = [100, 30]
+/** The group's further labels fill a title up to this length. */
+const usualLength = 100
+
+/** These labels may always take this much room. */
+const minRoomForLabels = 30
 
 type Titled = Pick<Outline, 'occasions' | 'subject' | 'counts' | 'groupRest' | 'groupLabels'>
 
@@ -22,7 +25,8 @@ type Titled = Pick<Outline, 'occasions' | 'subject' | 'counts' | 'groupRest' | '
  * is left out.
  */
 export function titleOf({ occasions, subject, counts, groupRest, groupLabels }: Titled, room = maxLength): string {
-  const [start, end] = [tagsOf(occasions), counts && `: ${counts}`]
+  const start = tagsOf(occasions)
+  const end = counts && `: ${counts}`
   const left = Math.min(room, maxLength) - start.length - end.length
   const whole = oneLine(subject, maxLength + 1)
   const forLabels = Math.min(

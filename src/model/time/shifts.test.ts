@@ -34,7 +34,8 @@ test.each([
       const start = new Date(Date.parse(`${local}Z`) - earlier * duration).toISOString().slice(0, 16)
       return intervalOf({ rrule: `FREQ=${frequency}`, start, duration }, zone)
     }
-    const [old, next] = [shift(4001), shift(4000)]
+    const old = shift(4001)
+    const next = shift(4000)
     for (let at = handover - 4 * hour; at < handover + 4 * hour; at += 5 * minute) {
       expect([containsTime(old, at), containsTime(next, at - 1)]).toEqual([at < handover, at > handover])
       if (at < handover) expect(Math.max(nextBoundary(old, at), nextBoundary(next, at))).toBeLessThanOrEqual(handover)

@@ -132,8 +132,10 @@ function endlessStarts(parts: RruleParts, first: number): Shifts['startsOn'] {
   const minutes = numbersOf(parts, 'BYMINUTE') ?? [start.minute]
   if (hours.length * minutes.length > 24)
     throw new Error('rrule has more than 24 times of the day: use fewer, longer shifts')
-  const [periodOf, isDay] = [periodCounter(parts), dayFilter(parts, first)]
-  const [firstPeriod, interval] = [periodOf(first), Number(parts.get('INTERVAL') ?? 1)]
+  const periodOf = periodCounter(parts)
+  const isDay = dayFilter(parts, first)
+  const firstPeriod = periodOf(first)
+  const interval = Number(parts.get('INTERVAL') ?? 1)
   const isDue = (at: number): boolean => (periodOf(at) - firstPeriod) % interval === 0
   return (midnight) => {
     if (midnight + day <= first || !(isHourly || isDue(midnight)) || !isDay(midnight)) return []

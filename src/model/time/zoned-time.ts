@@ -73,7 +73,8 @@ export function latestLocalTime(at: Instant, zone: Location): number {
  * @param local the local time, read as if it were in UTC
  */
 export function instantOf(local: number, zone: Location): Instant {
-  const [before, after] = [local - offsetAt(local - day, zone), local - offsetAt(local + day, zone)]
+  const before = local - offsetAt(local - day, zone)
+  const after = local - offsetAt(local + day, zone)
   return [before, after].find((at) => at + offsetAt(at, zone) === local) ?? before
 }
 

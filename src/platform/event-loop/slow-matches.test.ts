@@ -62,11 +62,9 @@ test.each(['=~', '!~'] as const)('a worker thread computes slow matches of %s', 
 
 test('only the alerts that the other matchers accept are matched', async () => {
   const { jobs, matches } = startWorker()
-  const [first, second, third] = [
-    new Matcher('=', 'number', '2'),
-    slow,
-    new Matcher('=~', 'text', `${slowExpression}c?`),
-  ]
+  const first = new Matcher('=', 'number', '2')
+  const second = slow
+  const third = new Matcher('=~', 'text', `${slowExpression}c?`)
   await matches.computeList([first, second, third], longTexts(5))
   expect(jobs.map(({ value, texts }) => [value, texts.length])).toEqual([
     [second.value, 1],

@@ -40,7 +40,8 @@ test('stops when the request is aborted', async () => {
 test('merges two sorted lists; of equal items, those of the first list come first', async () => {
   const list = (side: string, step: number) =>
     Array.from({ length: 3_000 }, (_, index) => ({ key: Math.floor(index / step), side }))
-  const [left, right] = [list('left', 2), list('right', 3)]
+  const left = list('left', 2)
+  const right = list('right', 3)
   const compare = (a: { key: number }, b: { key: number }) => a.key - b.key
   const merged = await mergeWithinBudget(left, right, { compare, budget: startJob() })
   expect(merged).toEqual([...left, ...right].sort(compare))

@@ -40,7 +40,8 @@ describe('RecordStore', () => {
   })
 
   it('agrees with another instance about two changes in the same millisecond', async () => {
-    const [a, b] = [open(), open()]
+    const a = open()
+    const b = open()
     await Promise.all([a.notes.set('x', 'of a'), b.notes.set('x', 'of b')])
     await replicate(a.store, b.store)
     await replicate(b.store, a.store)
@@ -48,7 +49,8 @@ describe('RecordStore', () => {
   })
 
   it('lets a change replace a version from a clock that is ahead', async () => {
-    const [a, b] = [open(), open()]
+    const a = open()
+    const b = open()
     const changes: unknown[] = []
     await a.clock.advance(day)
     await a.notes.set('x', 'first')
@@ -60,7 +62,8 @@ describe('RecordStore', () => {
   })
 
   it.each(['deleted', 'shortened'])('does not take back a %s record from an instance that was down', async (change) => {
-    const [a, b] = [open(), open()]
+    const a = open()
+    const b = open()
     await a.notes.set('x', 'text')
     await replicate(a.store, b.store)
     await (change === 'deleted' ? a.notes.delete('x') : a.notes.set('x', 'text', { expiresAt: a.clock.now() + hour }))
@@ -80,7 +83,9 @@ describe('RecordStore', () => {
   })
 
   it('passes on the records of a collection that it does not know', async () => {
-    const [a, b, c] = [open(), open(), open()]
+    const a = open()
+    const b = open()
+    const c = open()
     await a.store.collection({ name: 'newer', decode: Number }).set('x', 1)
     await replicate(a.store, b.store)
     await replicate(b.store, c.store)

@@ -224,7 +224,8 @@ test('a write that failed is repeated at once when the storage is usable again',
   await using storage = await openSqliteStorage({ directory, bus: new EventBus(), clock })
   const open = (name: string) =>
     new WriteBehindTable<Note>({ clock, storage, name, format: plainFormat, delay: second })
-  const [notes, others] = [open('notes'), open('others')]
+  const notes = open('notes')
+  const others = open('others')
   rmSync(directory, { recursive: true })
   writeFileSync(directory, 'a file in its place')
   notes.set(note('a'))

@@ -122,7 +122,8 @@ export class Evaluator implements Caller {
   /** Evaluates an operand that has no arguments of its own. */
   operand(dot: Value, node: ComputedNode): Value {
     // All accesses have their members in one order, and none is made by spreading. That keeps this hot code fast.
-    const [operands, final] = [undefined, undefined]
+    const operands = undefined
+    const final = undefined
     switch (node.kind) {
       case 'field':
         return this.#field({ dot, node, operands, final })

@@ -17,6 +17,7 @@ export function severityOf(labels: Labels): Severity {
 
 /** Returns the value of the `severity` label, translated if it is the name of a level. */
 export function severityText(labels: Labels): string {
-  const [value, severity] = [labelOf(labels, 'severity'), severityOf(labels)]
+  const value = labelOf(labels, 'severity')
+  const severity = severityOf(labels)
   return severity !== 'other' && value.toLowerCase() === severity ? severityNames[severity] : value
 }

@@ -199,7 +199,8 @@ async function readWithProgress({ body }: Response, onProgress: () => void): Pro
 /** Returns the last complete line. */
 async function readLines({ body }: Response, onLine: (line: string) => void): Promise<string> {
   const reader = body?.pipeThrough(new TextDecoderStream()).getReader()
-  let [last, rest] = ['', '']
+  let last = ''
+  let rest = ''
   for (let part = await reader?.read(); part?.value !== undefined; part = await reader?.read()) {
     const lines = (rest + part.value).split('\n')
     rest = lines.pop() ?? ''

@@ -19,7 +19,8 @@ export function parseViews(text: string): readonly WireView[] {
     if (!isObject(view) || typeof view.name !== 'string' || view.name === '')
       throw new Error(t`View ${index + 1} in the file has no name.`)
     const { name, receiver, order, density } = view
-    const [columns, hidden] = [stringsOf(view.columns), stringsOf(view.hidden_labels)]
+    const columns = stringsOf(view.columns)
+    const hidden = stringsOf(view.hidden_labels)
     const states = stringsOf(view.states)
     const groupBy = stringsOf(view.group_by)
     // The page ignores states, orders and densities that it does not know.

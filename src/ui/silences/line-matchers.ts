@@ -31,7 +31,8 @@ export function lineMatchers(matchers: readonly Matcher[], annotations: Labels =
     .toSorted((one, other) => order.indexOf(one.name) - order.indexOf(other.name))
   const inObject = (each: Matcher) => positive.includes(each) && object.find(({ name }) => name === each.name)
   const toLabel = (each: Matcher): LineLabel => {
-    const [operator, value] = [each.onlyValues || hostsOf(each).length > 0 ? '=' : each.type, shownValue(each)]
+    const operator = each.onlyValues || hostsOf(each).length > 0 ? '=' : each.type
+    const value = shownValue(each)
     const isNameOptional = !!named && operator === '=' && !!(inObject(each) || undefined)?.isNameOptional
     return { name: each.name, operator, value, short: value, isNameOptional }
   }

@@ -40,7 +40,8 @@ export const engineScenarios: Readonly<Record<string, ClusterScenario>> = {
       if (engine === undefined) return { commands: 0 }
       /** Resolves with the number of commands during `task`, and with how long it took in seconds. */
       const count = async (task: () => Promise<unknown>) => {
-        const [before, start] = [await commandsOf(engine), Date.now()]
+        const before = await commandsOf(engine)
+        const start = Date.now()
         await task()
         return { commands: (await commandsOf(engine)) - before, took: (Date.now() - start) / 1000 }
       }

@@ -102,7 +102,8 @@ export const clusterScenarios: Readonly<Record<string, ClusterScenario>> = {
       await sleep(8000)
       await fire(site, 'P', 50)
       await sleep(8000)
-      const [here, there] = [await site.silence(0, 'X'), await site.silence(1, 'Y')]
+      const here = await site.silence(0, 'X')
+      const there = await site.silence(1, 'Y')
       const duplicates = site.receiver.duplicates('P')
       setIsolated(0, false)
       const isMerged = async (): Promise<boolean> => {

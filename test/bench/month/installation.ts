@@ -11,8 +11,11 @@ import { alertsOf, alertsPerRule, labelsOf } from '../load/rule-alerts.ts'
 import type { Server } from '../stage/server.ts'
 import type { Stage, Start } from '../stage/stage.ts'
 
-/** How long the alerts of a rule fire, and how often they are sent, in hours. */
-const [lifetime, resendInterval] = [25, 5]
+/** How long the alerts of a rule fire, in hours. */
+const lifetime = 25
+
+/** How often they are sent, in hours. */
+const resendInterval = 5
 
 export const retentionDays = 20
 
@@ -145,7 +148,10 @@ export class Installation {
     const teams = Array.from({ length: 80 }, (_, team) => ({ matchers: [`team="team-${team}"`] }))
     return JSON.stringify({
       route: {
-        ...{ receiver: 'chat', group_by: ['alertname'], group_interval: '1h', repeat_interval: '12h' },
+        receiver: 'chat',
+        group_by: ['alertname'],
+        group_interval: '1h',
+        repeat_interval: '12h',
         routes: [{ matchers: [`release=~"${this.#hours.length}-.+"`] }, onCall, ...teams],
       },
       receivers: [

@@ -43,7 +43,8 @@ export function day(alerts: number): Scenario {
     },
     async run(prepared, { minutes }) {
       const { server } = prepared
-      const [begun, before] = [monotonic(), server.cpu()]
+      const begun = monotonic()
+      const before = server.cpu()
       const startsAt = new Map<number, number>()
       let oldest = 0
       for (let passed = 1; passed <= minutes; passed++) {

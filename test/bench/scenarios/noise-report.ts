@@ -14,7 +14,8 @@ import { withProbes } from '../stage/probes.ts'
 
 const sizes = { full: 1_000_000, short: 10_000 }
 const entriesPerFiring = 6
-const [names, instances] = [50, 40]
+const names = 50
+const instances = 40
 const directory = 'report'
 
 const configuration = `
@@ -46,7 +47,8 @@ export const noiseReport: Scenario = {
     const faults: (string | undefined)[] = []
     const { worst } = await withProbes(server, async () => {
       for (const [replays, key] of ['counts', 'replay'].entries()) {
-        const [startedAt, cpu] = [performance.now(), server.cpu()]
+        const startedAt = performance.now()
+        const cpu = server.cpu()
         const { total, alerts }: WireReport = JSON.parse(
           String(await server.read(`/api/tocsin/v1/report?replays=${replays}`)),
         )
@@ -88,7 +90,8 @@ function* batches(firings: number): Generator<HistoryBatch> {
     // The first firing of each rule is long. Otherwise, the report would advise nothing, because the rule would never
     // fire again.
     const longer = index < names ? 30 * minute : 0
-    const [endsAt, closedAt] = [at + longer + 2 * minute, at + longer + 330 * second]
+    const endsAt = at + longer + 2 * minute
+    const closedAt = at + longer + 330 * second
     const alerts = [{ fingerprint: labels.fingerprint, labels }]
     const details = { startsAt: new Date(at).toISOString(), endsAt: new Date(endsAt).toISOString() }
     const group = { groupKey: `{}:${labels}`, receiver: 'hook' }

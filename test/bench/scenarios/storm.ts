@@ -75,7 +75,8 @@ function storm(groups: number, receiver: StormReceiver): Scenario {
     ],
     async prepare(stage) {
       // Each team has a sink of its own, so that the storm does not delay the pages in the sink.
-      const [storm, pager] = [await stage.sink(), await stage.sink()]
+      const storm = await stage.sink()
+      const pager = await stage.sink()
       const used = stage.kind === 'tocsin' ? receiver : { integration: receiver.integration }
       const server = await stage.start({ configuration: configuration(used, { storm, pager }) })
       await server.settled()

@@ -27,7 +27,8 @@ test.each(['peers', 'an engine'])('with %s, also for a member that joins later',
     return clientOf(members.use(router).url)
   }
   const first = await start(seed)
-  const [early, late] = [await issuer.logIn(first, { email: 'ada' }), await issuer.logIn(first, { email: 'ada' })]
+  const early = await issuer.logIn(first, { email: 'ada' })
+  const late = await issuer.logIn(first, { email: 'ada' })
   await first.send('POST /-/logout', early)
 
   const second = await start(await freePort())

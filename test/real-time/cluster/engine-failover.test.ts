@@ -81,7 +81,8 @@ test.each(engines)('%s: a cluster moves the keys to another node', async (engine
   const sizes = await Promise.all(nodes.map((node) => node.command('CLUSTER', 'COUNTKEYSINSLOT', slot)))
   const from = nodes[sizes.findIndex((size) => size !== '0')] as (typeof nodes)[0]
   const to = nodes.find((node) => node !== from) as (typeof nodes)[0]
-  const [fromId, toId] = [await from.command('CLUSTER', 'MYID'), await to.command('CLUSTER', 'MYID')]
+  const fromId = await from.command('CLUSTER', 'MYID')
+  const toId = await to.command('CLUSTER', 'MYID')
   await to.command('CLUSTER', 'SETSLOT', slot, 'IMPORTING', fromId)
   await from.command('CLUSTER', 'SETSLOT', slot, 'MIGRATING', toId)
   const keys = (await from.command('CLUSTER', 'GETKEYSINSLOT', slot, '100')).split('\n')

@@ -140,7 +140,8 @@ test('a row that could not be written is a problem until it was written', { tags
 test('a row that the server has evicted is written again', { tags: ['redis'] }, async () => {
   await using scratch = await scratchDirectory()
   await using server = await startRedisServer(scratch)
-  const [url, rows] = [`redis://127.0.0.1:${server.port}`, '{tocsin}:rows:notification log']
+  const url = `redis://127.0.0.1:${server.port}`
+  const rows = '{tocsin}:rows:notification log'
   await using a = openEngineMember('a', url)
   a.log.set('key', 'text')
   await a.connected

@@ -30,7 +30,8 @@ async function openScene({ replicas, reached, hold = '0s', engine }: SceneOption
   const scratch = opened.use(await scratchDirectory())
   const sink = opened.use(await openWebhookSink())
   const ports = () => Promise.all(Array.from({ length: replicas }, () => freePort()))
-  const [web, gossip] = [await ports(), await ports()]
+  const web = await ports()
+  const gossip = await ports()
   const configFile = await scratch.write(
     'alertmanager.yml',
     `

@@ -132,7 +132,10 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}', send_resolved:
     await sink.waitFor(() => true, patience.timeout)
     const silence = await router.post('/api/v2/silences', {
       matchers: [{ name: 'alertname', value: 'ServiceDown', isRegex: false }],
-      ...{ startsAt: new Date(), endsAt: new Date(Date.now() + 3_600_000), createdBy: 'on-call', comment: 'repairing' },
+      startsAt: new Date(),
+      endsAt: new Date(Date.now() + 3_600_000),
+      createdBy: 'on-call',
+      comment: 'repairing',
     })
     expect(silence.status).toBe(200)
     isUp = 1

@@ -33,7 +33,10 @@ test('a restored server has everything that was confirmed before the backup bega
       await original.send('POST /api/v2/alerts', [{ labels: { alertname, team: 'discard' } }])
       const { body } = await original.send('POST /api/v2/silences', {
         matchers: [{ name: 'alertname', value: alertname, isRegex: false }],
-        ...{ startsAt: new Date(), endsAt: '2100-01-01T00:00:00Z', createdBy: 'load', comment: 'x'.repeat(2000) },
+        startsAt: new Date(),
+        endsAt: '2100-01-01T00:00:00Z',
+        createdBy: 'load',
+        comment: 'x'.repeat(2000),
       })
       confirmed.push((body as { silenceID: string }).silenceID)
     }
@@ -45,7 +48,8 @@ test('a restored server has everything that was confirmed before the backup bega
   await Promise.all(clients)
   await original[Symbol.asyncDispose]()
 
-  const [data, lost] = [join(folder.path, 'data'), join(folder.path, 'lost')]
+  const data = join(folder.path, 'data')
+  const lost = join(folder.path, 'lost')
   renameSync(data, lost)
   mkdirSync(data)
   writeFileSync(join(data, 'silences.db'), copy)

@@ -8,7 +8,8 @@ import type { RecordStore } from '../../../src/platform/records/record-store.ts'
 /** Offers all rows of `from` to `to`, and transfers those that it needs. */
 export async function replicate(from: RecordStore, to: RecordStore): Promise<void> {
   const scheduler = new FairScheduler(new SystemClock())
-  const [source, target] = [sharedRecords(from, scheduler), sharedRecords(to, scheduler)]
+  const source = sharedRecords(from, scheduler)
+  const target = sharedRecords(to, scheduler)
   const rows = [...source.keys()].flatMap((key) => source.find(key) ?? [])
   const needed = rows.filter(({ key, version }) => target.needs(key, version))
   await target.merge(Buffer.concat(needed.map(({ bytes }) => bytes)))

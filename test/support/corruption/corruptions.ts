@@ -60,7 +60,8 @@ function swap(files: Map<string, Buffer | 'directory'>, file: string): void {
   ]
   const pair = pairs.find((names) => names.includes(file)) ?? [file, file]
   const other = pair.find((name) => name !== file) ?? file
-  const [one, two] = [files.get(file), files.get(other)]
+  const one = files.get(file)
+  const two = files.get(other)
   if (one === undefined || two === undefined) return
   files.set(file, two)
   files.set(other, one)

@@ -7,10 +7,20 @@ export function crashingPod(number: number, severity = 'warning') {
   const query = 'max_over_time(kube_pod_container_status_waiting_reason{job="kube-state-metrics"}[5m]) >= 1'
   return {
     labels: {
-      ...{ alertname: 'KubePodCrashLooping', cluster: 'production-eu-1', namespace: 'shop', pod, severity },
-      ...{ container: 'checkout', instance: '10.42.3.17:8080', job: 'kube-state-metrics', reason: 'CrashLoopBackOff' },
-      ...{ endpoint: 'http', service: 'kube-prometheus-stack-kube-state-metrics', node: 'worker-eu-1a-07' },
-      ...{ prometheus: 'monitoring/kube-prometheus-stack', uid: `3f1c9a52-7be4-4d08-9c31-5a6e0b7d${1000 + number}` },
+      alertname: 'KubePodCrashLooping',
+      cluster: 'production-eu-1',
+      namespace: 'shop',
+      pod,
+      severity,
+      container: 'checkout',
+      instance: '10.42.3.17:8080',
+      job: 'kube-state-metrics',
+      reason: 'CrashLoopBackOff',
+      endpoint: 'http',
+      service: 'kube-prometheus-stack-kube-state-metrics',
+      node: 'worker-eu-1a-07',
+      prometheus: 'monitoring/kube-prometheus-stack',
+      uid: `3f1c9a52-7be4-4d08-9c31-5a6e0b7d${1000 + number}`,
     },
     annotations: {
       summary: 'A container keeps crashing.',

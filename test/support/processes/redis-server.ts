@@ -37,7 +37,16 @@ export async function startRedisServer(
   const program = engineProgram(engine)
   const process = startProcess([
     program,
-    ...['--port', `${port}`, '--bind', '127.0.0.1', '--dir', scratch.path, '--save', '', '--appendonly', 'no'],
+    '--port',
+    `${port}`,
+    '--bind',
+    '127.0.0.1',
+    '--dir',
+    scratch.path,
+    '--save',
+    '',
+    '--appendonly',
+    'no',
     ...flags,
   ])
   await process.printed(/eady to accept connections/)

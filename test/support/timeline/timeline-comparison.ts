@@ -27,7 +27,8 @@ export function compareRecordings(
     const wanted = expected.filter((request) => streamOf(request) === stream)
     const got = actual.filter((request) => streamOf(request) === stream)
     for (let i = 0; i < Math.max(wanted.length, got.length); i++) {
-      const [a, b] = [wanted[i], got[i]]
+      const a = wanted[i]
+      const b = got[i]
       if (b === undefined) found.push(`missing: ${describeTimedRequest(a as RecordedRequest)}`)
       else if (a === undefined) found.push(`unexpected: ${describeTimedRequest(b)}`)
       else found.push(...compareRequests(a, b, tolerance.seconds + backOffTolerance(wanted[i - 1], a, tolerance)))

@@ -77,7 +77,8 @@ describe('a dead letter', () => {
 })
 
 describe('sending it again', () => {
-  const [firing, ended] = ['first notification: A', 'all alerts resolved: -A']
+  const firing = 'first notification: A'
+  const ended = 'all alerts resolved: -A'
   const refusedEnd = { '2m': resend, '3m': [answers(400), post(resolved('A'))], '6m': answers(200) }
 
   test.each<[string, Steps, ...string[]]>([

@@ -14,7 +14,8 @@ async function greylisting(options?: object, route?: object) {
   const state: { reply?: string } = { reply: '450 greylisted' }
   const mail: Script['mail'] = ({ to }) => {
     if (state.reply === undefined || !to.includes('b@x')) return undefined
-    const [error, isPermanent] = [`RCPT for b@x was refused: ${state.reply}`, state.reply.startsWith('5')]
+    const error = `RCPT for b@x was refused: ${state.reply}`
+    const isPermanent = state.reply.startsWith('5')
     if (to.length === 1) return { sent: false, retry: !isPermanent, error }
     return { sent: true, refusals: [{ recipient: 'b@x', isPermanent, error }] }
   }

@@ -106,12 +106,16 @@ describe('an alert', () => {
     [
       'begins with the first step in a new episode',
       { '14m': post(resolved('A')), '20m': fire('A') },
-      ...[toB('12m30s'), end('15m30s', 'b'), toB('32m30s'), toC('53m30s')],
+      toB('12m30s'),
+      end('15m30s', 'b'),
+      toB('32m30s'),
+      toC('53m30s'),
     ],
     [
       'pauses during a dip that no flush has seen',
       { '13m': post(resolved('A')), '14m': fire('A') },
-      ...[toB('12m30s'), toC('34m30s')],
+      toB('12m30s'),
+      toC('34m30s'),
     ],
     [
       'shares a message with those that are due together',
@@ -122,7 +126,8 @@ describe('an alert', () => {
     [
       'takes a later one with it, which keeps its own wait when the first is answered',
       { '1m': fire('B'), '20m': ack('A') },
-      ...[toB('12m30s', 'A B'), toC('38m30s', 'B')],
+      toB('12m30s', 'A B'),
+      toC('38m30s', 'B'),
     ],
     [
       'is not retried after an acknowledgement',
@@ -131,12 +136,14 @@ describe('an alert', () => {
     [
       'gets its end to a step that a reload has removed, also after a restart',
       { '20m': reload(escalating({ escalate: [] })), '25m': restart(), '1h': post(resolved('A')) },
-      ...[toB('12m30s'), end('1h30s', 'b')],
+      toB('12m30s'),
+      end('1h30s', 'b'),
     ],
     [
       'gets its end to a step that was down',
       { '14m': [receiver('/b', { answers: 400 }), post(resolved('A'))], '22m': receiver('/b', { answers: 200 }) },
-      ...[toB('12m30s'), end('25m30s', 'b')],
+      toB('12m30s'),
+      end('25m30s', 'b'),
     ],
   ])('%s', async (_, more, ...expected) => {
     expect(await escalations(escalating(), more)).toEqual(expected)

@@ -31,7 +31,10 @@ async function serverWith(members: string, name = 'primary') {
   const feed = async () =>
     (await server.inject(`/api/tocsin/v1/shifts?format=ics&receiver=${encodeURIComponent(name)}`)).body
   return {
-    ...{ clock, log, server, feed },
+    clock,
+    log,
+    server,
+    feed,
     async reload(receivers: string) {
       await scratch.write('am.yml', yaml(receivers))
       await server.inject({ method: 'POST', url: '/-/reload' })

@@ -747,7 +747,8 @@ test('replica: another instance of the cluster has notified', async () => {
         return openClusterOfOne(options)
       },
     })
-  const [theirs, ours]: [SharedTable[], SharedTable[]] = [[], []]
+  const theirs: SharedTable[] = []
+  const ours: SharedTable[] = []
   await using other = await open(theirs, 'first')
   await using testbed = await open(ours, 'second')
   const steps = [at(0, fire('A'))]

@@ -130,10 +130,8 @@ describe('the history', () => {
   })
 
   test('says which alert has inhibited another one, and which interval has muted a group', async () => {
-    const [muted, inhibit_rules] = [
-      { receiver: 'b', matchers: ['alertname="B"'], mute_time_intervals: ['always'] },
-      [{ source_matchers: ['alertname="A"'], target_matchers: ['alertname="C"'] }],
-    ]
+    const muted = { receiver: 'b', matchers: ['alertname="B"'], mute_time_intervals: ['always'] }
+    const inhibit_rules = [{ source_matchers: ['alertname="A"'], target_matchers: ['alertname="C"'] }]
     const time_intervals = [{ name: 'always', time_intervals: [{}] }]
     await timeline(config({ route: { ...defaultTimings, routes: [muted] }, inhibit_rules, time_intervals }))
       .at('0s', post(alert('A', lasting), alert('B', lasting), alert('C', lasting)))

@@ -19,12 +19,15 @@ import {
 } from '../../support/timeline/timeline-words.ts'
 
 const lasting = { startsAt: 'now', endsAt: '+60d' }
-const [A, B] = [alert('A', lasting), alert('B', lasting)]
+const A = alert('A', lasting)
+const B = alert('B', lasting)
 const usual = config({
   route: defaultTimings,
   inhibit_rules: [{ source_matchers: ['alertname="Cause"'], target_matchers: ['alertname="B"'] }],
 })
-const [firstFlush, secondFlush, repeat] = [30, 330, 4 * 3600 + 330]
+const firstFlush = 30
+const secondFlush = 330
+const repeat = 4 * 3600 + 330
 
 async function playUntil(end: number, steps: readonly ReturnType<typeof at>[]) {
   const testbed = await openVirtualTestbed({ config: usual })

@@ -27,7 +27,8 @@ const roles = {
     { role: 'admin', tokens: ['admin'] },
   ],
 }
-const [viewer, admin] = [bearer(tokenOf('viewer')), bearer(tokenOf('admin'))]
+const viewer = bearer(tokenOf('viewer'))
+const admin = bearer(tokenOf('admin'))
 const passwords = { ada: hashSync('secret', 4), bob: hashSync('secret', 4) }
 
 describe('routes', () => {

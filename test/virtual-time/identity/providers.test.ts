@@ -81,7 +81,8 @@ describe('Okta', () => {
   })
 
   test('the logout has the ID token as its hint, also after a restart, and the disk does not show it', async () => {
-    const [first, second] = [await issuer.logIn(server, kim), await issuer.logIn(server, { ...kim, sub: '00u2' })]
+    const first = await issuer.logIn(server, kim)
+    const second = await issuer.logIn(server, { ...kim, sub: '00u2' })
     await server.restart()
     const data = `${server.directory.path}/data`
     for (const file of readdirSync(data).filter((name) => name.includes('.db')))

@@ -64,7 +64,8 @@ describe('a login', () => {
   })
 
   test('refuses a state that is foreign, replayed or old', async () => {
-    const [own, foreign] = [await issuer.beginLogin(server, ada), await issuer.beginLogin(server, ada)]
+    const own = await issuer.beginLogin(server, ada)
+    const foreign = await issuer.beginLogin(server, ada)
     const finish = async (callback: string, cookie: string) => (await server.send(callback, { cookie })).status
     expect(await finish(foreign.callback, '')).toBe(403)
     expect(await finish(foreign.callback, own.cookie)).toBe(403)
@@ -122,7 +123,8 @@ describe('a session', () => {
   })
 
   test('writes only with its own CSRF token', async () => {
-    const [own, other] = [await issuer.logIn(server, ada), await issuer.logIn(server, ada)]
+    const own = await issuer.logIn(server, ada)
+    const other = await issuer.logIn(server, ada)
     const reload = async (headers: Record<string, string>) => (await server.send('POST /-/reload', headers)).status
     const { cookie } = own
     expect([await reload({ cookie }), await reload({ ...other, cookie }), await reload(own)]).toEqual([403, 403, 200])
@@ -163,7 +165,8 @@ describe('a logout', () => {
   }
 
   test('ends copies of the cookie and the live stream, and outlasts a restart', async () => {
-    const [session, other] = [await issuer.logIn(server, ada), await issuer.logIn(server, ada)]
+    const session = await issuer.logIn(server, ada)
+    const other = await issuer.logIn(server, ada)
     const stream = await fetch(`${server.url}/api/tocsin/v1/live`, { headers: session })
     await server.send('POST /-/logout', session)
     await expect(stream.text()).rejects.toThrow('terminated')
@@ -172,7 +175,8 @@ describe('a logout', () => {
   })
 
   test('by the back channel ends one session or all of a user, but no later one', async () => {
-    const [laptop, phone] = [await issuer.logIn(server, ada), await issuer.logIn(server, { ...ada, sid: 'phone' })]
+    const laptop = await issuer.logIn(server, ada)
+    const phone = await issuer.logIn(server, { ...ada, sid: 'phone' })
     expect(await backChannel(issuer.sign({ events, sub: 'ada', sid: 'laptop' }))).toBe(200)
     expect([await status(laptop), await status(phone)]).toEqual([401, 200])
     const everywhere = issuer.sign({ events, sub: 'ada' })
@@ -193,7 +197,8 @@ describe('a logout', () => {
   })
 
   test('by the front channel needs the session, and no other issuer', async () => {
-    const [laptop, phone] = [await issuer.logIn(server, ada), await issuer.logIn(server, { ...ada, sid: 'phone' })]
+    const laptop = await issuer.logIn(server, ada)
+    const phone = await issuer.logIn(server, { ...ada, sid: 'phone' })
     for (const query of ['', 'iss=https://other.example&sid=laptop', `iss=${issuer.url}&sid=guess`])
       await server.send(`GET /-/logout/front-channel?${query}`, laptop)
     expect(await status(laptop)).toBe(200)

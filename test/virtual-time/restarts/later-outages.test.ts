@@ -32,7 +32,8 @@ describe('without send_resolved, an alert that returns after a reboot', () => {
     .at('7m', post(resolved(rule('B', '12:05'))))
     .at('10m', post(rule('B', '12:10')))
     .until('13m')
-  const [added, again] = ['5m30s /a new alerts added: A B', '10m30s /a new alerts added: A B']
+  const added = '5m30s /a new alerts added: A B'
+  const again = '10m30s /a new alerts added: A B'
 
   test('is sent if the rest of its group is unconfirmed', () => flapping.sends(first, added, again))
 

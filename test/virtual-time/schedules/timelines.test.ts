@@ -38,7 +38,8 @@ import {
 const usual = { config: config({ route: defaultTimings }) }
 const fire = post(alert('A', { startsAt: 'now', endsAt: '+60d' }))
 const daily = schedule({ cron: '0 13 * * *' })
-const [berlin, newYork] = [{ timeZone: 'Europe/Berlin' }, { timeZone: 'America/New_York' }]
+const berlin = { timeZone: 'Europe/Berlin' }
+const newYork = { timeZone: 'America/New_York' }
 
 /** The times of all silences, except those that were expired before they began: `1h-2h 1d1h-1d2h`. */
 async function periods(testbed: Testbed): Promise<string> {

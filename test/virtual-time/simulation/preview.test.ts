@@ -11,7 +11,8 @@ const slack = (text: string) => ({ slack_configs: [{ api_url: 'https://slack.exa
 
 async function preview(integrations: object, name = 'team') {
   await using scratch = await scratchDirectory()
-  const [file, page] = [await scratch.write('a.yml', configWith(integrations)), await scratch.write('a.html', '')]
+  const file = await scratch.write('a.yml', configWith(integrations))
+  const page = await scratch.write('a.html', '')
   const outcome = await runCommand(['receiver', 'preview', name, `--config.file=${file}`, `--html=${page}`])
   return { ...outcome, page: readFileSync(page, 'utf8') }
 }
@@ -20,10 +21,14 @@ test('it begins with the case that breaks a template', async () => {
   const { stdout, code } = await preview(slack('{{ .CommonAnnotations.summary }}'))
   expect([code, ...(stdout.match(/^==.*|\.text: .*|sends no.*/gm) ?? [])]).toEqual([
     0,
-    ...['== Several alerts that differ', '.text: (empty)'],
-    ...['== One alert', '.text: The disk of db-1:9100 is 97 % full'],
-    ...['== Partly resolved', '.text: (empty)'],
-    ...['== Resolved', 'sends no text in this case'],
+    '== Several alerts that differ',
+    '.text: (empty)',
+    '== One alert',
+    '.text: The disk of db-1:9100 is 97 % full',
+    '== Partly resolved',
+    '.text: (empty)',
+    '== Resolved',
+    'sends no text in this case',
   ])
 })
 

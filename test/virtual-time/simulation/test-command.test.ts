@@ -41,7 +41,8 @@ test('folders and patterns stand for their test files, and an invalid one does n
 
 test('--lcov and --junit write their files', async () => {
   await using scratch = await scratchDirectory()
-  const [lcov, junit] = [join(scratch.path, 'lcov.info'), join(scratch.path, 'junit.xml')]
+  const lcov = join(scratch.path, 'lcov.info')
+  const junit = join(scratch.path, 'junit.xml')
   await runInFolder(here, ['test', `--lcov=${lcov}`, `--junit=${junit}`, join(here, 'cases/pass-partial-coverage.yml')])
   expect(readFileSync(lcov, 'utf8').replaceAll('\n', ' ')).toBe(
     `TN: SF:${teams} DA:2,3 DA:5,3 DA:6,0 DA:7,0 DA:8,0 DA:10,0 DA:12,0 DA:14,0 DA:15,2 DA:16,0 DA:17,0 DA:18,0 LF:12 LH:3 end_of_record `,

@@ -11,7 +11,8 @@ import { isSuppressedOn } from './knowledge.ts'
 export function* configuredTimes(evidence: Evidence): Generator<string> {
   const messages = evidence.trace.messages.filter(({ at }) => at < evidence.undisturbedUntil)
   for (const [index, message] of messages.entries()) {
-    const [earlier, later] = [messages.slice(0, index), evidence.trace.messages.slice(index + 1)]
+    const earlier = messages.slice(0, index)
+    const later = evidence.trace.messages.slice(index + 1)
     const problem =
       missingRepeat(evidence, message, later) ??
       missingFallback(evidence, message) ??

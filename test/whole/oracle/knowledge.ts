@@ -162,7 +162,8 @@ export function isMuted({ isQuiet }: View, route: Omit<Route, 'team'>): boolean 
 /** Returns the views that overlap a period. */
 export function during(views: readonly View[], from: number, to: number): readonly View[] {
   const countWhile = (holds: (view: View) => boolean): number => {
-    let [low, high] = [0, views.length]
+    let low = 0
+    let high = views.length
     while (low < high) {
       const middle = (low + high) >> 1
       ;[low, high] = holds(views[middle] as View) ? [middle + 1, high] : [low, middle]
@@ -330,7 +331,8 @@ function viewOf(
   const firing = alertsOf(ofKind('alert'))
   const unconfirmed = [...facts.values()].filter((fact) => fact.until <= from && from < (extended.get(fact) ?? 0))
   const mayFire = firing.union(alertsOf(unconfirmed))
-  const [cause, target] = [unconfirmed.find(({ alert }) => alert === 'DatabaseDown'), facts.get('alert/DiskFull')]
+  const cause = unconfirmed.find(({ alert }) => alert === 'DatabaseDown')
+  const target = facts.get('alert/DiskFull')
   // A confirmed target waits for an unconfirmed cause for `maxResendWait` at most.
   const isOld = (target?.startsAt ?? startedAt) < startedAt
   const arrivedAt = (isOld ? target?.since : target?.confirmedAt) ?? 0
@@ -348,7 +350,13 @@ function viewOf(
   const isOfThisEpisode = ({ alert, at }: KnownFact) =>
     (facts.get(`alert/${alert}`)?.since ?? Number.POSITIVE_INFINITY) < at
   return {
-    ...{ from, to, isUp, setup, rules, firing, mayFire },
+    from,
+    to,
+    isUp,
+    setup,
+    rules,
+    firing,
+    mayFire,
     waitForCause: setup.inhibits && from < waitsFrom + maxResendWait ? waitForCause : undefined,
     isActive: isUp && from >= activeFrom,
     isRejecting: from < around.rejectingUntil,

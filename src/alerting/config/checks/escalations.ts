@@ -17,7 +17,9 @@ import { writtenRoutes } from './written-routes.ts'
  * of them.
  */
 export async function* checkEscalations(checked: CheckedConfig): AsyncGenerator<Finding> {
-  const [all, escalates, calendar] = [writtenRoutes(checked), escalatesIn(checked), new RouteCalendar(checked)]
+  const all = writtenRoutes(checked)
+  const escalates = escalatesIn(checked)
+  const calendar = new RouteCalendar(checked)
   for (const parent of all.keys()) {
     const routes = parent.routes.filter(escalates)
     for (const [index, route] of routes.entries()) {
@@ -55,7 +57,8 @@ function shareStep(one: Route, other: Route): boolean {
  */
 export function* checkEscalatedHeartbeats(checked: CheckedConfig): Generator<Finding> {
   const { config, decoded, context } = checked
-  const [all, escalates] = [writtenRoutes(checked), escalatesIn(checked)]
+  const all = writtenRoutes(checked)
+  const escalates = escalatesIn(checked)
   if (![...all.keys()].some(escalates)) return
   const named = [...all.values()].flatMap(({ required }) =>
     heartbeatNames

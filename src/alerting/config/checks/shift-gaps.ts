@@ -53,7 +53,8 @@ export function* checkIgnoredIntervals(checked: CheckedConfig): Generator<Findin
 
 async function* findGaps(checked: CheckedConfig, sets: readonly (readonly Route[])[]): AsyncGenerator<Finding> {
   if (checked.isBounded && checked.isForStart) return
-  const [routes, calendar] = [writtenRoutes(checked), new RouteCalendar(checked)]
+  const routes = writtenRoutes(checked)
+  const calendar = new RouteCalendar(checked)
   for (const shifts of sets) {
     const gap = await calendar.firstGap(shifts)
     const first = shifts[0] && routes.get(shifts[0])

@@ -81,7 +81,8 @@ function mergeValue(
     return merged === mapping ? undefined : merged
   }
   if (shape.type !== 'list') return undefined
-  const [own, entries] = [itemsOf(base), itemsOf(added.value)]
+  const own = itemsOf(base)
+  const entries = itemsOf(added.value)
   const surplus = entries[own.length]
   if (surplus !== undefined) {
     const message = `the main file has no entry ${own.length + 1} in this list`

@@ -46,7 +46,8 @@ export function* limitParsing(parsing: Chunked<YamlDocument>): Chunked<YamlDocum
 export function checkSize(root: YamlNode): string | undefined {
   const nodes = [{ node: root, depth: 0 }]
   const authorities = new Set<YamlNode>()
-  let [size, repeated] = [0, 0]
+  let size = 0
+  let repeated = 0
   for (const { node, depth } of nodes) {
     if (node.kind === 'scalar' && authorities.has(node)) repeated += node.text.length
     else if (node.kind === 'scalar') {

@@ -138,7 +138,8 @@ function unmountedSource(
 
 /** Compares folder by folder, which is the order of `globVisible`. */
 function byPath(a: string, b: string): number {
-  const [first, second] = [resolve(a).replaceAll('/', '\0'), resolve(b).replaceAll('/', '\0')]
+  const first = resolve(a).replaceAll('/', '\0')
+  const second = resolve(b).replaceAll('/', '\0')
   return Number(first > second) - Number(first < second)
 }
 

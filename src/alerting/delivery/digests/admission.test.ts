@@ -8,7 +8,8 @@ import type { DeliveryStatus } from '../delivery-status.ts'
 import { type Admission, admissionOf, type WindowFacts } from './admission.ts'
 
 const now = 2 * minute
-const [free, counted] = [{ kind: 'free' }, { kind: 'counted' }] as const
+const free = { kind: 'free' } as const
+const counted = { kind: 'counted' } as const
 const heldUntil = (minutes: number) => ({ kind: 'held', dueAt: minutes * minute }) as const
 const stepIn = (minutes: number) => ({ nextStep: { at: now + minutes * minute, after: 10 * minute } })
 const atStep = { path: { ...directPath('{}:{}'), step: { from: 'team', id: 'lead' } } }

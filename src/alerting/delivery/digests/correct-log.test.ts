@@ -3,7 +3,8 @@ import { deliverySources, ended, fires, heldEntry, time, webhookOf } from '../..
 import type { Alert, AlertStatus } from '../../../model/alert.ts'
 import { correctLog, type Outcome, unsent } from './correct-log.ts'
 
-const [disk, other] = [fires('DiskFull'), fires('Other')]
+const disk = fires('DiskFull')
+const other = fires('Other')
 /** DiskFull was held for the digest of 10:10. */
 const entry = (isNew = true) => ({ ...heldEntry(disk, { isNew }), key: '' })
 const sent = (alertStatus: AlertStatus, at = '10:10'): Outcome => ({

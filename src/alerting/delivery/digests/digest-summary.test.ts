@@ -9,7 +9,9 @@ import { closingSummary, withListedAlerts } from './digest-summary.ts'
 const digest = digestOf([fires('Earlier')])
 const summaryOf = (listed: readonly Alert[], more: Partial<Notification> = {}) =>
   withListedAlerts({ ...digest, ...more }, listed).alerts[0]
-const [a, b, over] = [fires('A'), fires('B'), ended('C', '10:05')]
+const a = fires('A')
+const b = fires('B')
+const over = ended('C', '10:05')
 
 test.each([
   ['the summary comes first, and the alerts follow by name', [over, a, b], 'TocsinDigest A B -C'],

@@ -61,7 +61,8 @@ export interface DigestFacts {
 export function decideHeldAlert(held: RecheckedHeldAlert, facts: DigestFacts): HeldAlertDecision {
   const { copy, alert, verdict, lacksRoute } = held
   const { now, sendResolved, isDigestSent, hasNext, isNew, status } = facts
-  const [wasResolved, isResolved] = [isResolvedAt(copy, now), isResolvedAt(alert, now)]
+  const wasResolved = isResolvedAt(copy, now)
+  const isResolved = isResolvedAt(alert, now)
   if (!isDigestSent && isNew && isOwnPage(facts.statusInGroup(), held)) return 'sent by group'
   if (lacksRoute && status.state === 'none' && facts.awaitsHolder()) return 'await holder'
 

@@ -18,8 +18,10 @@ import { addressedTo, type Notification } from '../../../model/notification.ts'
 import { day } from '../../../model/time/instant.ts'
 import { OpenDigests } from './open-digests.ts'
 
-const [db1, db2] = [fires('db-1'), fires('db-2')]
-const [db1Ended, db2Ended] = [ended('db-1', '10:10'), ended('db-2', '10:10')]
+const db1 = fires('db-1')
+const db2 = fires('db-2')
+const db1Ended = ended('db-1', '10:10')
+const db2Ended = ended('db-2', '10:10')
 
 function atFallback(...alerts: readonly Alert[]): Notification {
   const digest = digestOf(alerts)

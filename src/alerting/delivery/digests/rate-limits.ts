@@ -169,7 +169,8 @@ export class RateLimits {
     const { queue, clock } = this.#options
     for (const { envelope, entries } of queue.digestsOf(integration)) {
       if (envelope.groupKey === groupKey) continue
-      const [needless, changed]: [QueuedEntry[], QueuedEntry[]] = [[], []]
+      const needless: QueuedEntry[] = []
+      const changed: QueuedEntry[] = []
       for (const alert of alerts) {
         for (const entry of entries.get(alert.labels.fingerprint) ?? []) {
           const next = afterSending(entry, { groupKey, path, alert }, clock.now())

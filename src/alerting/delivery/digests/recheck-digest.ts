@@ -39,8 +39,11 @@ export function recheckDigest(entries: readonly QueuedEntry[], context: DigestCo
   const digest = { now, sendResolved, hasNext, isDigestSent: notificationLog.last(groupKey, integration) !== undefined }
   const deliveryStatusOf = statuses.of(groupKey, integration)
   const inGroup = statuses.byGroup(integration)
-  const [listed, lost] = [new Map<string, Alert>(), new Map<string, Alert>()]
-  const [finished, late, outcomes]: [QueuedEntry[], QueuedEntry[], Outcome[]] = [[], [], []]
+  const listed = new Map<string, Alert>()
+  const lost = new Map<string, Alert>()
+  const finished: QueuedEntry[] = []
+  const late: QueuedEntry[] = []
+  const outcomes: Outcome[] = []
   const copies = entries.map(({ alert }) => alert)
   for (const [index, held] of recheckHeld(copies, integration.receiver, currentState).entries()) {
     const entry = entries[index] as QueuedEntry

@@ -32,7 +32,9 @@ interface Case {
   readonly isUndelivered?: boolean
 }
 
-const [a, b, aEnded] = [fires('A', '09:00'), fires('B'), ended('A', '10:03')]
+const a = fires('A', '09:00')
+const b = fires('B')
+const aEnded = ended('A', '10:03')
 const own = digestAt('10:10').groupKey
 const earlier = digestAt('10:00').groupKey
 const inEarlier = (alert: Alert) => [heldEntry(alert, { dueAt: '10:00' })]

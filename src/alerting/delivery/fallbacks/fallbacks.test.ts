@@ -239,7 +239,8 @@ test('the history has the beginning and the end', () =>
 
 // The remaining tests flush one group by hand, without a server.
 
-const [db1, db2] = [fires('db-1'), fires('db-2')]
+const db1 = fires('db-1')
+const db2 = fires('db-2')
 const to = (receiver: string, isMember = false) => ({ receiver, after: 2 * minute, isMember })
 
 /** `team` fails. Its fallback is `backup`, whose fallback is `last`, each after two minutes. */

@@ -91,7 +91,8 @@ test.each<Case>([
 })
 
 const reminder = { id: '1', receiver: 'team', labels: { alertname: 'Reminder' }, annotations: {} }
-const [a, b] = [fires('A'), fires('B')]
+const a = fires('A')
+const b = fires('B')
 const hold = { dueAt: time('10:10'), hasIncident: false, sentAt: undefined }
 
 /** An outbox alone. `team` has windows of ten minutes. `lines` has the attempts, and what the outbox has given up. */
@@ -102,10 +103,14 @@ function setUp() {
     accepts: true,
     sendResolved: true,
   }
-  const [lines, attempts, standIns]: [string[], Notification[], Recipient[]] = [[], [], []]
+  const lines: string[] = []
+  const attempts: Notification[] = []
+  const standIns: Recipient[] = []
   const note = (text: string) => lines.push(`${timeText(clock.now())} ${text}`)
   const recipient = (groupKey: string, integration = webhookOf('team')): Recipient => ({
-    ...{ integration, sendResolved: true, activity: undefined },
+    integration,
+    sendResolved: true,
+    activity: undefined,
     last: notificationLog.last(groupKey, integration),
     deliveryStatusOf: bench.statuses.of(groupKey, integration),
   })
@@ -125,7 +130,9 @@ function setUp() {
   }
   const loops = { activityOf: () => undefined, drop: vi.fn(), sendsResolved: () => team.sendResolved }
   const outbox: Outbox = new Outbox({
-    ...{ ...bench, delivery, loops },
+    ...bench,
+    delivery,
+    loops,
     fallbacks: { standInsFor: () => standIns },
     windowEnd: (_, at) => windowEnd(10 * minute, at),
   })

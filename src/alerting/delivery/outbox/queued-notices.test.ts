@@ -14,7 +14,8 @@ import { faultyStorage } from '../../../../test/support/storage/faulty-storage.t
 import type { OutboxEntry } from './outbox-entry.ts'
 import type { QueuedNotice } from './queued-notices.ts'
 
-const [a, b] = [fires('A'), fires('B')]
+const a = fires('A')
+const b = fires('B')
 const { groupKey } = digestAt('10:10')
 const entriesOf = (notice: QueuedNotice | undefined) => [...(notice?.entries.values() ?? [])].flat()
 const alertsOf = (notice: QueuedNotice | undefined) => namesOf(entriesOf(notice).map(({ alert }) => alert))
@@ -61,7 +62,8 @@ test('a digest leaves the queue with its last entry', async () => {
 })
 
 test('what another instance adds and removes applies here too', async () => {
-  const [here, other] = [await setUp(), await setUp(heldEntry(a))]
+  const here = await setUp()
+  const other = await setUp(heldEntry(a))
   await here.records.merge([...other.records.rows.values()])
   await other.queue.remove(other.read())
   await here.records.merge([...other.records.rows.values()])

@@ -508,7 +508,8 @@ export class DeliveryLoop {
     const { clock } = this.#options
     const { promise, resolve } = Promise.withResolvers<boolean>()
     const until = clock.now() + wait
-    const [end, hurry] = [() => resolve(false), () => resolve(true)]
+    const end = () => resolve(false)
+    const hurry = () => resolve(true)
     const timer = clock.at(until, end, this.integration.receiver)
     // If the last wait was cut short, this one runs in full. Otherwise, steady successes of other groups would make
     // this loop retry without a pause.

@@ -415,7 +415,9 @@ describe('the queue itself', () => {
 
   test('a slot that was left while it waited is skipped', async () => {
     const { queue } = setUp(1)
-    const [running, left, next] = [queue.enter('a'), queue.enter('a'), queue.enter('a')]
+    const running = queue.enter('a')
+    const left = queue.enter('a')
+    const next = queue.enter('a')
     left.leave()
     running.leave()
     await settle()

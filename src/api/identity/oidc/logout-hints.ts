@@ -16,7 +16,8 @@ const maxTokenLength = 6000
 /** Further logins replace the oldest hints. */
 const maxHints = 2000
 
-const [ivSize, tagSize] = [12, 16]
+const ivSize = 12
+const tagSize = 16
 
 export class LogoutHints {
   /**

@@ -51,7 +51,9 @@ test('a window has the groups that the page shows first, with their first alerts
   expect(window.alerts).toHaveLength(13)
   expect(window.alerts.find(({ labels }) => labels.alertname === 'Many2')?.labels.index).toBe('5099')
   expect(window.window).toMatchObject({
-    ...{ matching: 5103, total: 5103, groups: 7 },
+    matching: 5103,
+    total: 5103,
+    groups: 7,
     states: { active: 5102, silenced: 0, inhibited: 1, muted: 0 },
     severities: { critical: 2, warning: 1, info: 5100, other: 0 },
   })

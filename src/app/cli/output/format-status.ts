@@ -26,7 +26,8 @@ export function formatCluster(cluster: WireClusterStatus, { output }: OutputFlag
 
 /** Compares IP addresses by their numbers, and then ports. */
 function compareAddresses(a: WirePeer, b: WirePeer): number {
-  const [x, y] = [splitHostPort(a.address), splitHostPort(b.address)]
+  const x = splitHostPort(a.address)
+  const y = splitHostPort(b.address)
   const byHost = x.host.localeCompare(y.host, 'en', { numeric: true })
   return byHost || Number(x.port) - Number(y.port)
 }

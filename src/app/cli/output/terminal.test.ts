@@ -22,7 +22,8 @@ const imported = {
 }
 
 async function run(line: string, io: Partial<CliIo> = {}) {
-  const [stdout, stderr]: [string[], string[]] = [[], []]
+  const stdout: string[] = []
+  const stderr: string[] = []
   await runCli([...line.split(' '), `--alertmanager.url=http://127.0.0.1:${server.port}`], {
     stdout: (text) => stdout.push(text),
     stderr: (text) => stderr.push(text),

@@ -5,7 +5,8 @@ import { FairScheduler } from '../../../platform/event-loop/fair-scheduler.ts'
 import { KafkaOutput, type ProduceFailure } from './kafka-output.ts'
 
 function setUp(failure: ProduceFailure | undefined) {
-  const [clock, bus] = [new ManualClock(), new EventBus()]
+  const clock = new ManualClock()
+  const bus = new EventBus()
   const state = { failure, received: [] as string[], dropped: 0, errors: [] as string[] }
   bus.on('event dropped', () => state.dropped++)
   bus.on('event output failed', ({ error }) => state.errors.push(error))

@@ -37,7 +37,8 @@ export async function convertResource(
   const values = new Map<string, string>()
   const unresolved: Problem[] = []
   const bundles = new Set<string>()
-  let [size, repeated] = [0, 0]
+  let size = 0
+  let repeated = 0
   for (const [path, reference] of references) {
     const resolved = await read(reference)
     if ('value' in resolved) values.set(path, resolved.value)

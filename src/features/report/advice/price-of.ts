@@ -22,8 +22,10 @@ export function priceOf(
   recording: Recording,
   { from, before, after, successors }: Replays,
 ): Pick<WireFinding, 'later' | 'never'> {
-  const [were, would] = [firstNotified(before), firstNotified(after)]
-  const [later, never]: [Episode[], Episode[]] = [[], []]
+  const were = firstNotified(before)
+  const would = firstNotified(after)
+  const later: Episode[] = []
+  const never: Episode[] = []
   let maxDelay = 0
   for (const [episode, at] of were) {
     if (at < from) continue

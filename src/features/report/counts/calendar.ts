@@ -38,7 +38,8 @@ export class Calendar {
     const known = this.#byQuarter.get(quarter)
     if (known !== undefined) return known
     const local = localTimeOf(quarter * quarterHour, this.#zone)
-    const [weekday, hours] = [(new Date(local).getUTCDay() + 6) % 7, new Date(local).getUTCHours()]
+    const weekday = (new Date(local).getUTCDay() + 6) % 7
+    const hours = new Date(local).getUTCHours()
     const found = {
       start: quarter * quarterHour - (local % hour),
       date: Math.floor(local / day),

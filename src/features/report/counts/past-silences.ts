@@ -55,7 +55,8 @@ export class PastSilences {
 
 /** Returns how much of a period some silences cover. They are in the order of their starts. */
 export function timeSilenced({ from, to }: Period, silences: readonly Period[]): Duration {
-  let [sum, reached] = [0, from]
+  let sum = 0
+  let reached = from
   for (const silence of silences) {
     sum += Math.max(0, Math.min(to, silence.to) - Math.max(reached, silence.from))
     reached = Math.max(reached, silence.to)

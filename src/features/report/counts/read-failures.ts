@@ -22,13 +22,11 @@ export async function readFailures(
 ): Promise<readonly WireFailures[]> {
   const found = new Map<string, Omit<WireFailures, 'missed'> & { readonly missed: Map<string, LabelSet> }>()
   const query = {
-    ...{
-      kinds: ['attempt failed', 'notification failed'] as const,
-      from,
-      to,
-      limit: entriesPerPage,
-      hasAllAlerts: true,
-    },
+    kinds: ['attempt failed', 'notification failed'] as const,
+    from,
+    to,
+    limit: entriesPerPage,
+    hasAllAlerts: true,
     ...(receiver !== undefined && !config.rotas.has(receiver) && { receiver }),
     matchers: matchers.map(({ type, name, value }) => ({ type, name, value })),
   }

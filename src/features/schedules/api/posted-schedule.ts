@@ -45,7 +45,9 @@ export function parseRecurrence(
   now: Instant,
 ): Parsed<Recurrence> {
   const optional = (name: keyof typeof texts): string => texts[name]?.trim() ?? ''
-  const [cron, rrule, until] = [optional('cron'), optional('rrule'), inIsoForm(optional('until'))]
+  const cron = optional('cron')
+  const rrule = optional('rrule')
+  const until = inIsoForm(optional('until'))
   if ((cron === '') === (rrule === '')) return invalid('a schedule needs either cron or rrule')
   const zone = readZone(optional('timeZone'))
   if (!zone.ok) return zone

@@ -73,7 +73,8 @@ test.each([
   'FREQ=YEARLY;BYDAY=20MO,-1SU',
   'rrule:freq=yearly;bymonth=11;byday=4th',
 ])('%s means the same in a time interval', (rrule) => {
-  const [rule, zone] = [{ rrule, start: '2026-12-31T09:30', duration: minute }, Location.parse('Asia/Tokyo')]
+  const rule = { rrule, start: '2026-12-31T09:30', duration: minute }
+  const zone = Location.parse('Asia/Tokyo')
   const now = Date.parse('2026-12-01')
   const silences = expandRecurrence({ recurrence: { ...rule, timeZone: zone.name, exceptions: [] }, now })
   const shifts = parseShifts(rule, zone)

@@ -35,7 +35,8 @@ export function findExcess({ starts }: Expansion, duration: Duration): string | 
 /** Says why a schedule with these occurrences cannot be saved. Undefined if it can. */
 export function findMistake(expansion: Expansion, duration: Duration): string | undefined {
   const { starts, completeUntil } = expansion
-  const [first, last] = [starts[0], starts.at(-1)]
+  const first = starts[0]
+  const last = starts.at(-1)
   if (first === undefined || last === undefined)
     return `the schedule has no occurrence in the next ${searchedYears} years: check its rule, start, until and exceptions`
   let covered = 0
@@ -50,7 +51,9 @@ export function findMistake(expansion: Expansion, duration: Duration): string | 
  * occurrence. Otherwise, pauses of a minute would be a way around the `max_duration` of a silence policy.
  */
 export function longestSeries(starts: readonly Instant[], duration: Duration): Duration {
-  let [longest, begin, end] = [duration, 0, Number.NEGATIVE_INFINITY]
+  let longest = duration
+  let begin = 0
+  let end = Number.NEGATIVE_INFINITY
   for (const start of starts) {
     if (start - end >= duration / 2) begin = start
     end = start + duration

@@ -37,7 +37,8 @@ interface RoutedAlert {
   readonly route: Route
 }
 
-const [maxRead, maxInGroup] = [20_000, 100]
+const maxRead = 20_000
+const maxInGroup = 100
 
 /**
  * Takes firing alerts, or else those of the last week, or else samples. With matchers, alerts need not be routed to the

@@ -28,7 +28,8 @@ export function compareWithHistory(
   { from, to }: { readonly from: Instant; readonly to: Instant },
 ): Pick<WireSimulation, 'total' | 'receivers' | 'hours' | 'noLongerNotified' | 'newlyNotified' | 'rerouted'> {
   const isInRange = ({ at }: ComparedNotification): boolean => at >= from && at <= to
-  const [before, after] = [Map.groupBy(sent, contentOf), Map.groupBy(simulated, contentOf)]
+  const before = Map.groupBy(sent, contentOf)
+  const after = Map.groupBy(simulated, contentOf)
   const counted = [...new Set([...before.keys(), ...after.keys()])].flatMap((content) =>
     classify(before.get(content) ?? [], after.get(content) ?? [], isInRange),
   )
@@ -120,11 +121,13 @@ function reroutedAlerts(
   { sent, simulated }: { readonly sent: Notifications; readonly simulated: Notifications },
   isInRange: (notification: ComparedNotification) => boolean,
 ): WireAffectedAlerts {
-  const [before, after] = [receiversOf(sent), receiversOf(simulated)]
+  const before = receiversOf(sent)
+  const after = receiversOf(simulated)
   const found = new Map<LabelSet, WireAffectedAlert>()
   for (const { at, firing } of sent.filter(isInRange)) {
     for (const episode of firing) {
-      const [were, would] = [before.get(episode), after.get(episode)]
+      const were = before.get(episode)
+      const would = after.get(episode)
       if (were === undefined || would === undefined || found.has(episode.labels)) continue
       if (were.symmetricDifference(would).size === 0) continue
       const labels = episode.labels.toJSON()

@@ -95,7 +95,8 @@ async function makeFolderForCopy(path: string, size: number): Promise<string> {
 
 async function* readLines(path: string, { kinds, from, to }: EntrySelection): AsyncGenerator<WireHistoryEntry> {
   await using file = await open(path)
-  let [number, previous] = [0, never]
+  let number = 0
+  let previous = never
   // Lines are decoded after they are split, because Node.js would also split at U+2028, which a label may contain.
   for await (const line of file.readLines({ encoding: 'latin1' })) {
     number++

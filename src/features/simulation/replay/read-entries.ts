@@ -145,7 +145,8 @@ function compact(
   labelSets: Map<string, LabelSet>,
 ): ReplayEntry {
   const { kind, at, took = 0, silence: id, receiver = '', integration = '', reason, hash } = entry
-  const [startsAt, endsAt] = [Date.parse(entry.startsAt ?? at), endOf(entry)]
+  const startsAt = Date.parse(entry.startsAt ?? at)
+  const endsAt = endOf(entry)
   const annotations = entry.annotations === undefined ? LabelSet.empty : LabelSet.fromRecord(entry.annotations)
   const alerts = entry.alerts.map(({ fingerprint, labels }) => {
     const shared = labelSets.get(fingerprint) ?? LabelSet.fromRecord(labels)

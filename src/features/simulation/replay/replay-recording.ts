@@ -59,7 +59,8 @@ export async function replayRecording(
     if (onStep(clock.now())) stopped ??= 'timeout'
     return stopped !== undefined
   }
-  let [nextSent, timersRanAt] = [0, start]
+  let nextSent = 0
+  let timersRanAt = start
   for (const event of events) {
     const sentBefore = nextSent
     while ((sent[nextSent]?.at ?? Number.POSITIVE_INFINITY) < event.at) nextSent++
@@ -115,7 +116,8 @@ class ReplayResults {
       this.failures.set(entry, { ...known, count: known.count + 1 })
     }
     if (error !== undefined) return
-    const [firing, resolved]: [Episode[], Episode[]] = [[], []]
+    const firing: Episode[] = []
+    const resolved: Episode[] = []
     for (const alert of delivery.alerts) {
       const episode = this.episodes.get(alert.labels.fingerprint)
       if (episode === undefined) continue

@@ -43,7 +43,8 @@ export async function simulateHistory({
   ...range
 }: SimulateOptions): Promise<WireSimulation> {
   const deadline = clock.now() + timeout
-  let [read, reportedAt] = [0, 0]
+  let read = 0
+  let reportedAt = 0
   /** Reports the progress now and then. Returns whether the time is up. */
   const step = (phase: WireSimulationProgress['phase'], fraction: number): boolean => {
     const now = clock.now()

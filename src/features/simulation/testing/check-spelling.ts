@@ -86,7 +86,8 @@ function* checkGlobs(test: ConfigTest): Generator<Mistake> {
  */
 function* checkDashes(expect: readonly Expectation[]): Generator<Mistake> {
   for (const [index, item] of expect.entries()) {
-    const [own, above] = [keysOf(item), expect[index - 1] && keysOf(expect[index - 1] as Expectation)]
+    const own = keysOf(item)
+    const above = expect[index - 1] && keysOf(expect[index - 1] as Expectation)
     const isRest = own.length > 0 && own.every((key) => ['status', 'text', 'contains'].includes(key))
     if (isRest && above?.includes('receiver') && !own.some((key) => above.includes(key)))
       yield [

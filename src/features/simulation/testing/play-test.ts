@@ -46,7 +46,8 @@ export async function playTest(test: ConfigTest, until: Duration, options: PlayO
   const lastErrors = new Map<string, string | undefined>()
   const flushTimes = new Set<Duration>()
   const idleOutages = new Set(test.outages)
-  let [attempts, flushes] = [0, 0]
+  let attempts = 0
+  let flushes = 0
   const server = await SimulatedServer.start({
     config: configs[0],
     start,

@@ -4,7 +4,10 @@
 const quote = 0x22
 const comma = 0x2c
 const backslash = 0x5c
-const [squareOpen, squareClose, curlyOpen, curlyClose] = [0x5b, 0x5d, 0x7b, 0x7d]
+const squareOpen = 0x5b
+const squareClose = 0x5d
+const curlyOpen = 0x7b
+const curlyClose = 0x7d
 
 /** In bytes. One step takes about a millisecond. */
 const bytesPerStep = 524_288

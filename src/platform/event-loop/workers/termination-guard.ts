@@ -3,7 +3,9 @@
 
 import { workerData } from 'node:worker_threads'
 
-const [free, guarded, terminating] = [0, 1, 2]
+const free = 0
+const guarded = 1
+const terminating = 2
 
 /** The pool passes it to its thread as `workerData.guard`. */
 export type TerminationGuard = Int32Array<SharedArrayBuffer>

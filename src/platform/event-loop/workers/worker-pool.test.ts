@@ -123,7 +123,8 @@ test.each([
 describe('aborting', () => {
   test('ends a running job and drops a waiting one', async () => {
     await using pool = openPool()
-    const [running, waiting] = [new AbortController(), new AbortController()]
+    const running = new AbortController()
+    const waiting = new AbortController()
     const results = Promise.allSettled([
       pool.run('loop', undefined, { signal: running.signal }),
       pool.run('double', 1, { signal: waiting.signal }),
@@ -168,7 +169,8 @@ describe('a large job', () => {
 
 test('jobs beyond the limit of the queue are refused', async () => {
   await using pool = openPool({ maxWaiting: 1 })
-  const [first, second] = [pool.run('double', 1), pool.run('double', 2)]
+  const first = pool.run('double', 1)
+  const second = pool.run('double', 2)
   await expect(pool.run('double', 3)).rejects.toThrow(WorkerBusyError)
   expect(await Promise.all([first, second])).toEqual([2, 4])
 })

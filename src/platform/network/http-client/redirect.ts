@@ -51,7 +51,8 @@ export function describeRedirect(
   { status, from, to, isFollowed }: RedirectStep,
   last: { readonly target: Target; readonly response: HttpResponse },
 ): Redirect {
-  const [before, after] = [pathOf(from), pathOf(to)]
+  const before = pathOf(from)
+  const after = pathOf(to)
   const isSamePath = before === '' ? after === '' : after.endsWith(before)
   const [fromPath, toPath] = [from, to].map(({ path }) => path.split('?')[0])
   const isElsewhere = from.origin !== to.origin || fromPath !== toPath

@@ -35,7 +35,8 @@ test('HTTPS trusts the authorities in SSL_CERT_FILE, but for broken ones', async
 
 test('HTTPS trusts the authorities in all directories of SSL_CERT_DIR', async () => {
   const { one, other } = await certifiedServers()
-  const [first, second] = [await fixture.files(), await fixture.files()]
+  const first = await fixture.files()
+  const second = await fixture.files()
   await first.write('company.pem', one.authority)
   await second.write('partner.crt', other.authority)
   const environment = { SSL_CERT_FILE: '/nowhere', SSL_CERT_DIR: `${first.path}:/nowhere:${second.path}` }

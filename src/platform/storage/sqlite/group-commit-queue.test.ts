@@ -63,7 +63,8 @@ test('an error of the disk rejects the changes of its commit, and the next commi
 
 test('a refusal rejects what waits, and only those requests under way that learn of a late success', async () => {
   const disk = Promise.withResolvers<void>()
-  const [write, written] = [vi.fn(() => disk.promise), vi.fn()]
+  const write = vi.fn(() => disk.promise)
+  const written = vi.fn()
   const queue = new GroupCommitQueue(write)
   const underWay = [queue.push([change('a')]), queue.request({ collect: () => [change('b')], written })]
   while (write.mock.calls.length === 0) await nextIteration()

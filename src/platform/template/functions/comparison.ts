@@ -73,7 +73,8 @@ function equals(a: Value, b: Value): boolean {
   }
   if (kind === undefined) return equalsOther(a, b)
   if (kind !== 'complex') return plain(a) === plain(b)
-  const [x, y] = [plain(a) as Complex, plain(b) as Complex]
+  const x = plain(a) as Complex
+  const y = plain(b) as Complex
   return x.real === y.real && x.imaginary === y.imaginary
 }
 
@@ -97,7 +98,8 @@ function isSame(a: Value, b: Value): boolean {
   if (a instanceof Pointer) return b instanceof Pointer && a.target === b.target
   if (a instanceof Scalar) return b instanceof Scalar && a.value === b.value
   if (a instanceof Slice || a instanceof GoMap || a.type.fields === undefined) return false
-  const [x, y] = [(a as StructValue).values, (b as StructValue).values]
+  const x = (a as StructValue).values
+  const y = (b as StructValue).values
   return x.every((value, index) => isSame(value, y[index]))
 }
 

@@ -26,7 +26,10 @@ function longText(seconds: number): string {
   const size = Math.abs(seconds)
   // Go converts a value outside of int64 to the smallest int64.
   const whole = size < 2 ** 63 ? BigInt(Math.trunc(size)) : -(2n ** 63n)
-  const [s, m, h, d] = [whole % 60n, (whole / 60n) % 60n, (whole / 3600n) % 24n, whole / 86400n]
+  const s = whole % 60n
+  const m = (whole / 60n) % 60n
+  const h = (whole / 3600n) % 24n
+  const d = whole / 86400n
   if (d !== 0n) return `${sign}${d}d ${h}h ${m}m ${s}s`
   if (h !== 0n) return `${sign}${h}h ${m}m ${s}s`
   if (m !== 0n) return `${sign}${m}m ${s}s`

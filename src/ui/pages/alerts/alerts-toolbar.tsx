@@ -49,7 +49,8 @@ export const AlertsToolbar = memo(function AlertsToolbar({ control, model, filte
   const isValid = (matchers.length > 0 || view.search + view.receiver !== '') && matchers.length === view.chips.length
   const [hasFocus, setFocus] = useState(false)
   const { settings } = useServices()
-  const [hasChart, hasLabelPanel] = [useObservable(settings.hasChart), useObservable(settings.hasLabelPanel)]
+  const hasChart = useObservable(settings.hasChart)
+  const hasLabelPanel = useObservable(settings.hasLabelPanel)
   const chartChips = useDebounced(view.chips, overviewDelay)
   const isSettled = useDebounced(model.selection, overviewDelay) === model.selection
   // If the list is only a window, the server counts the labels, but only while someone may look at them.

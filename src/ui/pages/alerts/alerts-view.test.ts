@@ -3,8 +3,16 @@ import { parseUrlSearch } from '../../url-search.ts'
 import { readAlertsView, writeAlertsView } from './alerts-view.ts'
 
 const bare = {
-  ...{ chips: [], search: '', receiver: '', states: ['active'], groupBy: ['alertname'], order: 'severity', open: [] },
-  ...{ columns: [], hidden: [], isCompact: false },
+  chips: [],
+  search: '',
+  receiver: '',
+  states: ['active'],
+  groupBy: ['alertname'],
+  order: 'severity',
+  open: [],
+  columns: [],
+  hidden: [],
+  isCompact: false,
 }
 
 function viewOf(text: string) {

@@ -46,7 +46,8 @@ export const byName: readonly string[] = ['alertname']
 export function readAlertsView(params: SearchParams): AlertsView {
   const last = (name: string): string | undefined => params[name]?.at(-1)
   const order = last('order')
-  const [groupBy, receiver = ''] = [last('group'), last('receiver')]
+  const groupBy = last('group')
+  const receiver = last('receiver') ?? ''
   // The link in a notification names its receiver, and shows that receiver's groups.
   const isByRoute = receiver !== '' || last('byRoute') === 'true'
   return {

@@ -86,7 +86,8 @@ export function ViewMenu({ control: { view, change }, model, vocabulary }: ViewM
 /** What the user can show above the list. The browser remembers it. */
 function Panels() {
   const { hasChart, hasLabelPanel } = useServices().settings
-  const [chart, labels] = [useObservable(hasChart), useObservable(hasLabelPanel)]
+  const chart = useObservable(hasChart)
+  const labels = useObservable(hasLabelPanel)
   return (
     <MenuSection
       aria-label={t`Overview`}

@@ -47,7 +47,8 @@ export function DayColumn({
 
 function Entry({ entry, day, now, zone }: DayProps & { readonly entry: CalendarEntry }) {
   const { subject, silenceId, occurrence } = entry
-  const [start, end] = [Math.max(entry.start, day.start), Math.min(entry.end, day.end)]
+  const start = Math.max(entry.start, day.start)
+  const end = Math.min(entry.end, day.end)
   const share = (duration: number): string => `${(100 * duration) / (day.end - day.start)}%`
   const isOff = occurrence !== undefined && isCancelled(occurrence)
   const isActive = !isOff && silenceId !== undefined && start <= now && now < end

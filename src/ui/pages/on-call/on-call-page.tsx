@@ -72,7 +72,8 @@ interface RotaProps {
 function Rota({ name, shifts, children: chart }: RotaProps) {
   const { client } = useServices()
   const now = useNow()
-  const [mayOverride, colleaguesOf] = [useMayOverride(), useColleagues()]
+  const mayOverride = useMayOverride()
+  const colleaguesOf = useColleagues()
   const mayReplace = ({ receiver }: WireShift): boolean => mayOverride && colleaguesOf(receiver).length > 0
   const [chosen, choose] = useState<WireShift>()
   // `now` is rounded down, and an override begins within the second.

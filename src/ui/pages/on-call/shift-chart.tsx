@@ -38,7 +38,8 @@ export function ShiftChart({ shifts, members, weeks, from, to }: ShiftChartProps
             {shifts
               .filter(({ receiver, insteadOf }) => receiver === member || insteadOf === member)
               .map(({ receiver, startsAt, endsAt }) => {
-                const [start, end] = [Date.parse(startsAt), Date.parse(endsAt)]
+                const start = Date.parse(startsAt)
+                const end = Date.parse(endsAt)
                 const style = { left: `${share(start)}%`, width: `${share(end) - share(start)}%` }
                 const state = receiver !== member ? 'replaced' : start <= now && now < end ? 'now' : 'on call'
                 return <span key={startsAt} className={classes.bar} data-state={state} style={style} />

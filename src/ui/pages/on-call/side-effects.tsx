@@ -12,7 +12,8 @@ export function SideEffects({
   startsAt,
   endsAt,
 }: Pick<WireOverride, 'receiver' | 'by' | 'startsAt' | 'endsAt'>) {
-  const [from, to] = [Date.parse(startsAt), Date.parse(endsAt)]
+  const from = Date.parse(startsAt)
+  const to = Date.parse(endsAt)
   const { data: before } = useShifts(from, to)
   const { data: after } = useShifts(from, to, { replace: receiver, by })
   if (before === undefined || after === undefined) return null

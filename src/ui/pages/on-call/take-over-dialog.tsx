@@ -80,7 +80,7 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
           </span>
         </label>
       )}
-      {by !== null && <SideEffects {...{ receiver, by, startsAt, endsAt }} />}
+      {by !== null && <SideEffects receiver={receiver} by={by} startsAt={startsAt} endsAt={endsAt} />}
       {back && <SideEffects {...back} />}
       <TextField label={t`Note`} value={comment} onChange={setComment} />
       <FieldError text={error === null ? undefined : failureText(error)} />

@@ -145,7 +145,8 @@ export function Strip({
 
 /** The dates at the start, the middle and the end of a strip. For a short period, also the times. */
 export function StripAxis({ report: { from, to, days, timeZone } }: { readonly report: WireReport }) {
-  const [start, end] = [Date.parse(from), Date.parse(to)]
+  const start = Date.parse(from)
+  const end = Date.parse(to)
   const isShort = days.length <= 2
   const format = new Intl.DateTimeFormat(language, {
     timeZone,

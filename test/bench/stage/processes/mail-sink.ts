@@ -6,7 +6,9 @@ const endOfMail = '\r\n.\r\n'
 
 /** Serves one SMTP session. Calls `onMail` with the last recipient of each mail, when the mail has arrived. */
 export function serveSmtp(socket: Socket, onMail: (recipient: string) => void): void {
-  let [unread, recipient, isInMail] = ['', '', false]
+  let unread = ''
+  let recipient = ''
+  let isInMail = false
   const reply = (line: string): void => void socket.write(`${line}\r\n`)
   socket.on('error', () => {}) // a server that was killed
   socket.on('data', (data: Buffer) => {

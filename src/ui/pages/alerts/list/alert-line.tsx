@@ -74,7 +74,8 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
 
   const isLone = facts.lone !== undefined
   const { object, tags } = facts.comparison.rowOf(alert)
-  const [name, text] = [facts.comparison.nameOf(alert), facts.texts.textOf(alert)]
+  const name = facts.comparison.nameOf(alert)
+  const text = facts.texts.textOf(alert)
   const { styles, columns } = layout
   const toggleOpen = (): void => actions.toggleOpen(fingerprint)
   const title = [labelOf(labels, 'alertname'), ...object.map(({ value }) => value)].join(' ')

@@ -34,7 +34,8 @@ export function rowTexts(alerts: readonly Described[], shownNames: (alert: Descr
     (alerts[0] ? textsOf(alerts[0]) : [])
       .map((each) => each[part])
       .filter((value) => alerts.every((alert) => textsOf(alert).some((each) => each[part] === value)))
-  const [[header = ''], sharedNews] = [sharedBy('text'), sharedBy('news')]
+  const [header = ''] = sharedBy('text')
+  const sharedNews = sharedBy('news')
   const ownText = (alert: Described): string =>
     (textsOf(alert).find(({ news }) => !sharedNews.includes(news)) ?? textsOf(alert)[0])?.text ?? ''
   return { header, textOf: (alert) => (ownText(alert) === header ? '' : ownText(alert)) }

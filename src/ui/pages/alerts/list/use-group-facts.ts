@@ -59,7 +59,9 @@ export function useGroupFacts(
         const title = isAllInTitle && alertname ? { alertname } : group.title
         const comparison = compare(title)
         return {
-          ...{ title, comparison, lone },
+          title,
+          comparison,
+          lone,
           onlyShown: more === 0 && shown.length < firing.length ? shown : undefined,
           texts: rowTexts(alerts, comparison.namingOf),
           isAwaited: sources.some(({ group }) => group.expectsAcknowledgement),

@@ -28,8 +28,11 @@ export function DayChart({ chips }: { readonly chips: readonly Chip[] }) {
   const searchOf = ({ start }: HourBar) =>
     writeHistoryView({
       ...readHistoryView({}),
-      ...{ chips, topic: 'alerts', range: 'exact' },
-      ...{ from: new Date(start).toISOString(), to: new Date(start + hour - minute).toISOString() },
+      chips,
+      topic: 'alerts',
+      range: 'exact',
+      from: new Date(start).toISOString(),
+      to: new Date(start + hour - minute).toISOString(),
     })
   const timeOf = ({ start }: HourBar): string => formatTimeOfDay(start, zone).slice(0, 5)
   const occurring = new Set(bars.flatMap(({ parts }) => parts.map(({ severity }) => severity)))

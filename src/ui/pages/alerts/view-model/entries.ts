@@ -40,7 +40,8 @@ const active: readonly AlertState[] = ['active']
  */
 export function toEntries(data: WireGroups, cache: WeakMap<WireAlert, AlertEntry>): readonly GroupEntries[] {
   const alerts = new Map(data.alerts.map((alert) => [alert.fingerprint, alert]))
-  const [restored, acknowledged] = [new Set(data.restored), new Set(data.acknowledged)]
+  const restored = new Set(data.restored)
+  const acknowledged = new Set(data.acknowledged)
   return data.groups.map((group) => {
     const entries: AlertEntry[] = []
     for (const fingerprint of group.alerts) {

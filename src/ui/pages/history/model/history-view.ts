@@ -113,7 +113,8 @@ export interface HistoryView {
 
 export function readHistoryView(params: SearchParams): HistoryView {
   const last = (name: string): string => params[name]?.at(-1) ?? ''
-  const [from, to] = [readTime(last('from')), readTime(last('to'))]
+  const from = readTime(last('from'))
+  const to = readTime(last('to'))
   const isExact = from !== undefined || to !== undefined
   return {
     chips: parseFilters(params.filter ?? []),

@@ -1,5 +1,5 @@
 // The surroundings of digests, the outbox, fallbacks and rotas, without routes and groups. The clock starts at 10:00,
-// like the examples in the comments of src/alerting/delivery. In a list of alerts, `-A` means that A has resolved.
+// like the examples in the comments of src/alerting/delivery.
 
 import { AlertStore } from '../../src/alerting/alerts/alert-store.ts'
 import type { CurrentState, RecheckedAlert } from '../../src/alerting/delivery/current-state.ts'
@@ -18,41 +18,25 @@ import { EventBus } from '../../src/model/events/event-bus.ts'
 import type { IntegrationRef } from '../../src/model/integration-name.ts'
 import { withMarks } from '../../src/model/marks.ts'
 import type { Notification } from '../../src/model/notification.ts'
-import { day, hour, type Instant, minute, zeroTimestamp } from '../../src/model/time/instant.ts'
-import { timestampOf } from '../../src/model/time/timestamp.ts'
+import { day, hour, type Instant, minute } from '../../src/model/time/instant.ts'
 import { RecordStore } from '../../src/platform/records/record-store.ts'
-import { deliveredAlert, notificationWith } from './delivery.ts'
+import { notificationWith } from './delivery.ts'
 import { ManualClock, settle } from './manual-clock.ts'
+import { namesOf } from './named-alerts.ts'
 import { memoryStorage } from './storage/memory-storage.ts'
-
-/** @param text such as `10:05` or `10:05:30` */
-export const time = (text: string): Instant => Date.parse(`2026-01-05T${text}Z`)
-export const timeText = (at: Instant): string => new Date(at).toISOString().slice(11, 19).replace(/:00$/, '')
-
-export function fires(alertname: string, since = '10:00'): Alert {
-  const startsAt = timestampOf(time(since))
-  return deliveredAlert({ alertname }, { startsAt, updatedAt: startsAt })
-}
-
-export function ended(alertname: string, at: string, since = '09:00'): Alert {
-  const endsAt = timestampOf(time(at))
-  return { ...fires(alertname, since), endsAt, updatedAt: endsAt }
-}
+import { at, timeOf } from './times-of-day.ts'
 
 export const forStep = (alert: Alert): Alert => withMarks(alert, { escalation: { from: 'first', after: minute } })
 export const webhookOf = (receiver: string, index = 0): IntegrationRef => ({ receiver, name: 'webhook', index })
 
 const nameOf = ({ labels }: Pick<Alert, 'labels'>): string => labels.get('alertname')
-const hasEnd = ({ endsAt }: Alert): boolean => endsAt.at !== zeroTimestamp.at
-export const namesOf = (alerts: readonly Alert[]): string =>
-  alerts.map((alert) => (hasEnd(alert) ? '-' : '') + nameOf(alert)).join(' ')
 
 /** The envelope of a digest of the receiver `team`. */
-export const digestAt = (dueAt: string, index = 0) => digestEnvelope(webhookOf('team', index), time(dueAt))
+export const digestAt = (dueAt: string, index = 0) => digestEnvelope(webhookOf('team', index), at(dueAt))
 
 /** That digest as the outbox flushes it when it is due. */
 export const digestOf = (alerts: readonly Alert[], dueAt = '10:10'): Notification =>
-  digestNotification(digestAt(dueAt), alerts, { now: time(dueAt), externalURL: '', flush: 1 })
+  digestNotification(digestAt(dueAt), alerts, { now: at(dueAt), externalURL: '', flush: 1 })
 
 /** An alert that the group `group` has added to a digest. */
 export const heldEntry = (alert: Alert, { dueAt = '10:10', index = 0, groupKey = 'group', isNew = true } = {}) => ({
@@ -80,7 +64,7 @@ interface LogOptions {
 
 /** Returns `DeliverySources`, and the means to control them. Pass an earlier storage to restart. */
 export function deliverySources({ storage = memoryStorage(), start = '10:00' } = {}) {
-  const clock = new ManualClock(time(start))
+  const clock = new ManualClock(at(start))
   const bus = new EventBus()
   const retention = day
   const alerts = new AlertStore({ clock, bus, storage, gcInterval: 100 * day, perAlertnameLimit: 0 })
@@ -112,14 +96,20 @@ export function deliverySources({ storage = memoryStorage(), start = '10:00' } =
     turns: soleTurns,
     externalURL: () => '',
     startAt: () => server.startAt,
-    until: (text: string) => clock.advanceTo(time(text)),
+    until: (time: string) => clock.advanceTo(at(time)),
     /** Resolves at that time. */
-    waitUntil: (text: string) => new Promise<void>((resolve) => clock.at(time(text), resolve)),
+    waitUntil: (time: string) => new Promise<void>((resolve) => clock.at(at(time), resolve)),
     /** Writes to the notification log that these alerts are sent, or held, now. */
     log(groupKey: string, listed: readonly Alert[], { integration = webhookOf('team'), hold }: LogOptions = {}) {
-      const at = clock.now()
-      const { firing = [], over = [] } = Object.groupBy(listed, (each) => (isResolvedAt(each, at) ? 'over' : 'firing'))
-      const entry = { groupKey, integration, at, repeatInterval: undefined, data: hold && withHold(undefined, hold) }
+      const now = clock.now()
+      const { firing = [], over = [] } = Object.groupBy(listed, (each) => (isResolvedAt(each, now) ? 'over' : 'firing'))
+      const entry = {
+        groupKey,
+        integration,
+        at: now,
+        repeatInterval: undefined,
+        data: hold && withHold(undefined, hold),
+      }
       return notificationLog.record({ ...entry, ...identitiesOf(groupKey, firing, over) })
     },
     /** Emits `notification sent`. */
@@ -161,7 +151,7 @@ export function chainBench(policies: readonly DeliveryPolicy[], sources = delive
     async send(delivery) {
       if ((await answers[receiver]) === 'fails')
         return { sent: false, retry: true, reason: 'serverError', error: '500' }
-      accepted.push(`${timeText(clock.now())} ${receiver}: ${namesOf(delivery.alerts)}`)
+      accepted.push(`${timeOf(clock.now())} ${receiver}: ${namesOf(delivery.alerts)}`)
       return { sent: true }
     },
   })

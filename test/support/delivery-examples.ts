@@ -3,7 +3,6 @@
 
 import type { CurrentState, RecheckedAlert } from '../../src/alerting/delivery/current-state.ts'
 import { DeliveryStatuses } from '../../src/alerting/delivery/delivery-status.ts'
-import { digestEnvelope, digestNotification } from '../../src/alerting/delivery/outbox/outbox-entry.ts'
 import { DeliveryLoops, type DeliveryOptions } from '../../src/alerting/delivery/retries/delivery-loops.ts'
 import { soleTurns } from '../../src/alerting/delivery/turns.ts'
 import {
@@ -20,36 +19,23 @@ import { type DeliveryPath, directPath, keyOf } from '../../src/model/delivery-p
 import type { EventOf, TocsinEvent } from '../../src/model/events/event.ts'
 import { EventBus } from '../../src/model/events/event-bus.ts'
 import type { IntegrationRef } from '../../src/model/integration-name.ts'
-import { LabelSet } from '../../src/model/labels/label-set.ts'
 import type { Notification } from '../../src/model/notification.ts'
-import { day, hour, type Instant, second } from '../../src/model/time/instant.ts'
-import { timestampOf } from '../../src/model/time/timestamp.ts'
-import { notificationWith, sampleAlert } from './delivery.ts'
+import { day, hour, second } from '../../src/model/time/instant.ts'
+import { notificationWith } from './delivery.ts'
 import { ManualClock, settle } from './manual-clock.ts'
+import { firingAlert, namesOf, resolvedAlert } from './named-alerts.ts'
 import { plainDelivery } from './plain-delivery.ts'
 import { memoryStorage } from './storage/memory-storage.ts'
+import { at } from './times-of-day.ts'
 
-/** @param time such as `10:00` or `10:00:30` */
-export const at = (time: string): Instant => Date.parse(`2026-01-05T${time}Z`)
 export const now = at('11:00')
-
-export function firingAlert(alertname: string, since = '09:00'): Alert {
-  const startsAt = timestampOf(at(since))
-  return sampleAlert({ labels: LabelSet.fromRecord({ alertname }), startsAt, updatedAt: startsAt })
-}
 
 export const db1 = firingAlert('db-1')
 export const db2 = firingAlert('db-2')
-const end = { endsAt: timestampOf(at('10:30')), updatedAt: timestampOf(at('10:30')) }
-export const db1Resolved: Alert = { ...db1, ...end }
-export const db2Resolved: Alert = { ...db2, ...end }
+export const db1Resolved = resolvedAlert('db-1', '10:30')
+export const db2Resolved = resolvedAlert('db-2', '10:30')
 
 export const fingerprintsOf = (...alerts: readonly Alert[]): string[] => alerts.map(({ labels }) => labels.fingerprint)
-
-/** Returns a text such as `db-1 resolved, db-2`. */
-export function listOf(alerts: readonly Alert[]): string {
-  return alerts.map((alert) => alert.labels.get('alertname') + (isResolvedAt(alert, now) ? ' resolved' : '')).join(', ')
-}
 
 export const hook: IntegrationRef = { receiver: 'team', name: 'webhook', index: 0 }
 export const groupPath = directPath('{}:{}')
@@ -59,11 +45,6 @@ export const fallbackPath: DeliveryPath = { ...groupPath, fallbacks: [{ failed: 
 /** The notification of a flush at 11:00. */
 export function flushOf(alerts: readonly Alert[], more: Partial<Notification> = {}): Notification {
   return notificationWith({ groupKey: keyOf(more.path ?? groupPath), alerts, now, repeatInterval: 4 * hour, ...more })
-}
-
-/** The digest for `hook` that is due at 11:00. */
-export function digestOf(alerts: readonly Alert[]): Notification {
-  return digestNotification(digestEnvelope(hook, now), alerts, { now, externalURL: '', flush: 1 })
 }
 
 export interface Logged extends Partial<Pick<LogEntry, 'groupKey' | 'at' | 'data' | 'receivedAt' | 'sender'>> {
@@ -144,7 +125,7 @@ export function setUpDelivery(answers: readonly Answer[] = [], settings: Partial
     index: 0,
     sendResolved: true,
     async send({ alerts }, signal) {
-      attempts.push(`${(clock.now() - now) / second} ${listOf(alerts)}`)
+      attempts.push(`${(clock.now() - now) / second} ${namesOf(alerts, now)}`)
       const answer = coming.shift() ?? accepted
       if (answer !== 'hangs') return answer
       return new Promise((resolve) => {

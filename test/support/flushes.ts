@@ -1,5 +1,5 @@
-// For tests of the code that runs at a flush: alerts that are written by their names, and a coordinator with real
-// services whose parts a test can call directly. Unlike a timeline, it has no API, no files and no real integrations.
+// For tests of the code that runs at a flush: a coordinator with real services, whose parts a test can call directly.
+// Unlike a timeline, it has no API, no files and no real integrations.
 
 import { AlertStore } from '../../src/alerting/alerts/alert-store.ts'
 import type { Config } from '../../src/alerting/config/config.ts'
@@ -16,45 +16,24 @@ import { EventBus } from '../../src/model/events/event-bus.ts'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
 import type { Notification } from '../../src/model/notification.ts'
 import { storeDefaults } from '../../src/model/store-defaults.ts'
-import { type Duration, day, hour, type Instant, second } from '../../src/model/time/instant.ts'
+import { type Duration, day, hour, second } from '../../src/model/time/instant.ts'
 import { timestampOf } from '../../src/model/time/timestamp.ts'
 import { pause } from '../../src/platform/event-loop/clock.ts'
 import { FairScheduler } from '../../src/platform/event-loop/fair-scheduler.ts'
 import { createMatchTexts } from '../../src/platform/event-loop/match-texts.ts'
 import { SlowMatches } from '../../src/platform/event-loop/slow-matches.ts'
 import { RecordStore } from '../../src/platform/records/record-store.ts'
-import { sampleAlert } from './delivery.ts'
 import { ManualClock } from './manual-clock.ts'
+import { alertsOf, labelsOf, namesOf } from './named-alerts.ts'
 import { parseConfig } from './parse-config.ts'
 import { memoryStorage } from './storage/memory-storage.ts'
 import { secondsOf, spanOf } from './timeline/timeline-case.ts'
 import { type ConfigParts, config, defaultTimings } from './timeline/timeline-words.ts'
-
-/** When a `ManualClock` starts. It is a Monday. */
-export const noon: Instant = Date.UTC(2026, 0, 5, 12)
-
-/** A time such as `10:05` on that Monday. */
-export const timeOfDay = (time: string): Instant => Date.parse(`2026-01-05T${time}Z`)
+import { noon } from './times-of-day.ts'
 
 /** A regular expression that needs a worker thread to find that it matches `longName`. */
 export const slowPattern = '(x|xy)+z?'
 export const longName: string = 'x'.repeat(20_000)
-
-export const labelsOf = (alertname: string): LabelSet => LabelSet.fromRecord({ alertname })
-
-/** Alerts as a notification has them. In `A -B`, A fires, and B has resolved at noon. */
-export function alertsOf(names: string): readonly Alert[] {
-  return (names.match(/\S+/g) ?? []).map((name) =>
-    name.startsWith('-')
-      ? sampleAlert({ labels: labelsOf(name.slice(1)), endsAt: timestampOf(noon) })
-      : sampleAlert({ labels: labelsOf(name) }),
-  )
-}
-
-/** The reverse of `alertsOf`. By default, any alert with an end before midnight counts as resolved. */
-export function namesOf(alerts: Iterable<Alert>, now: Instant = noon + 12 * hour): string {
-  return Array.from(alerts, (alert) => (isResolvedAt(alert, now) ? '-' : '') + alert.labels.get('alertname')).join(' ')
-}
 
 /** Like `config` for timelines, but parsed, and with Alertmanager's default timings. */
 export function configOf(parts: ConfigParts = {}): Config {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
+import { postedAt } from '../../../test/support/named-alerts.ts'
 import { randomNumbers } from '../../../test/support/random.ts'
-import { at, postedAt } from '../../../test/support/times-of-day.ts'
+import { at } from '../../../test/support/times-of-day.ts'
 import type { Alert } from '../../model/alert.ts'
 import { withEnd } from '../../model/extension.ts'
 import { LabelSetParser } from '../../model/labels/label-set-parser.ts'

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { at, type Post, postedAt, timeOf } from '../../../test/support/times-of-day.ts'
+import { type Post, postedAt } from '../../../test/support/named-alerts.ts'
+import { at, timeOf } from '../../../test/support/times-of-day.ts'
 import type { Alert } from '../../model/alert.ts'
 import { arrivalAfterEnd, planUpdate } from './plan-update.ts'
 

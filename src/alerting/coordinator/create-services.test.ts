@@ -1,5 +1,7 @@
 import { expect, test, vi } from 'vitest'
-import { alertsOf, FlushBench, labelsOf, longName, slowPattern, timeOfDay } from '../../../test/support/flushes.ts'
+import { FlushBench, longName, slowPattern } from '../../../test/support/flushes.ts'
+import { alertsOf, labelsOf } from '../../../test/support/named-alerts.ts'
+import { at } from '../../../test/support/times-of-day.ts'
 import { soleTurns } from '../delivery/turns.ts'
 
 test('a waiting message is rechecked only once the instance has caught up with its cluster', async () => {
@@ -34,7 +36,7 @@ test('the acknowledgement of a group covers the alerts that join it, and not tho
   const bench = await FlushBench.start({ route: { routes: [{ matchers: ['alertname="Other"'], receiver: 'b' }] } })
   const { acknowledgements } = bench.coordinator
   await bench.post('A')
-  const input = { createdBy: 'ada', comment: '', endsAt: timeOfDay('13:00') }
+  const input = { createdBy: 'ada', comment: '', endsAt: at('13:00') }
   await acknowledgements.acknowledge([bench.stored('A')], input, { boundLabels: [] })
   await bench.until('1m')
   await bench.post('B Other')

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import {
   type Answer,
   accepted,
-  at,
   currentStateOf,
   db1,
   db1Resolved,
@@ -17,6 +16,7 @@ import {
   stepPath,
 } from '../../../test/support/delivery-examples.ts'
 import { memoryStorage } from '../../../test/support/storage/memory-storage.ts'
+import { at } from '../../../test/support/times-of-day.ts'
 import { keyOf, toFallbackOf } from '../../model/delivery-path.ts'
 import type { DeliveryPolicy } from '../../model/delivery-policy.ts'
 import { day, hour, minute } from '../../model/time/instant.ts'

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import {
-  at,
   db1,
   db1Resolved,
   db2,
@@ -12,6 +11,7 @@ import {
   setUpDelivery,
 } from '../../../test/support/delivery-examples.ts'
 import { memoryStorage } from '../../../test/support/storage/memory-storage.ts'
+import { at } from '../../../test/support/times-of-day.ts'
 import { keyOf, pathOfKey, toFallbackOf } from '../../model/delivery-path.ts'
 import { day } from '../../model/time/instant.ts'
 import { RecordStore } from '../../platform/records/record-store.ts'

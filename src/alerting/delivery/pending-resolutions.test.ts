@@ -13,9 +13,9 @@ import { minute } from '../../model/time/instant.ts'
 import { sendResolutions } from './pending-resolutions.ts'
 
 test.each<[string, Alert[], Alert[], string[]]>([
-  ['gets the resolution of an alert that it has as firing', [db1], [db1Resolved], ['0 db-1 resolved']],
-  ['is also told what still fires of its alerts', [db1, db2], [db1Resolved, db2], ['0 db-1 resolved, db-2']],
-  ['is not told of a firing alert that it never got', [db1], [db1Resolved, db2], ['0 db-1 resolved']],
+  ['gets the resolution of an alert that it has as firing', [db1], [db1Resolved], ['0 -db-1']],
+  ['is also told what still fires of its alerts', [db1, db2], [db1Resolved, db2], ['0 -db-1 db-2']],
+  ['is not told of a firing alert that it never got', [db1], [db1Resolved, db2], ['0 -db-1']],
   ['gets no resolution of an alert that it never got', [db2], [db1Resolved, db2], []],
   ['gets no repeat', [db1], [db1], []],
 ])('an integration that gets only resolutions %s', async (_, known, alerts, expected) => {

@@ -5,14 +5,13 @@ import {
   db2,
   entryWith,
   fallbackPath,
-  firingAlert,
   flushOf,
   groupPath,
   hook,
-  listOf,
   setUpLoops,
   stepPath,
 } from '../../../test/support/delivery-examples.ts'
+import { firingAlert, namesOf } from '../../../test/support/named-alerts.ts'
 import type { Alert } from '../../model/alert.ts'
 import { type DeliveryPath, keyOf } from '../../model/delivery-path.ts'
 import type { LogEntry } from '../notification-log/log-entry.ts'
@@ -24,7 +23,7 @@ async function setUp(entries: readonly LogEntry[], sendResolved = true) {
   await scene.notificationLog.importEntries(entries)
   const markedOn = (path: DeliveryPath): string => {
     const last = scene.notificationLog.last(keyOf(path), hook)
-    return listOf([db1, db2].filter(({ labels }) => last?.resolvedWhileSuppressed(labels)))
+    return namesOf([db1, db2].filter(({ labels }) => last?.resolvedWhileSuppressed(labels)))
   }
   return { ...scene, markedOn }
 }
@@ -39,7 +38,7 @@ test('an alert that resolves under a silence is sent when it fires again, before
 test.each<[string, Alert[], string]>([
   ['only that alert while another fires', [db1Resolved, db2], 'db-1'],
   ['no alert that has resolved as usual while another fires', [db1Resolved, firingAlert('db-3')], 'db-1'],
-  ['all listed alerts once the whole group has resolved', [db1Resolved], 'db-1, db-2'],
+  ['all listed alerts once the whole group has resolved', [db1Resolved], 'db-1 db-2'],
 ])('a withheld resolution marks %s', async (_, flushed, expected) => {
   const scene = await setUp([entryWith([db1, db2])], false)
   markWithheld(flushOf(flushed), [db1Resolved], scene)
@@ -63,7 +62,7 @@ test.each<[string, LogEntry, Alert[], boolean, string]>([
   ['marks nothing if all alerts are still there', own, [db1, db2], true, ''],
   ['marks an alert that is gone', own, [db2], true, 'db-1'],
   ['does not without send_resolved, where it may have resolved as usual', own, [db2], false, ''],
-  ['does so without send_resolved if all are gone', own, [], false, 'db-1, db-2'],
+  ['does so without send_resolved if all are gone', own, [], false, 'db-1 db-2'],
   ['marks nothing in the entry of another server, whose alerts may still arrive', imported, [], true, ''],
 ])('a start %s', async (_, entry, present, sendResolved, expected) => {
   const scene = await setUp([entry], sendResolved)

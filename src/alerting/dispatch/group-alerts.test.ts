@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { postedAt } from '../../../test/support/times-of-day.ts'
+import { postedAt } from '../../../test/support/named-alerts.ts'
 import { GroupAlerts } from './group-alerts.ts'
 
 const alert = postedAt('03:00')

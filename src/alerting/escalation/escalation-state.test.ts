@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { notificationWith } from '../../../test/support/delivery.ts'
-import { timeOfDay } from '../../../test/support/flushes.ts'
+import { at } from '../../../test/support/times-of-day.ts'
 import { directPath } from '../../model/delivery-path.ts'
 import { minute } from '../../model/time/instant.ts'
 import { withNextStep } from './escalation-state.ts'
@@ -24,9 +24,9 @@ test.each<[string, { readonly to?: string; readonly requested?: string[] }, [at:
   ],
 )('%s', (_, { to, requested = [] }, next) => {
   const path = { ...directPath('{}:{}'), step: to === undefined ? undefined : { from: 'team', id: to } }
-  const state = { steps, since: timeOfDay('10:00'), requested, newWaits: [], bypass: undefined }
+  const state = { steps, since: at('10:00'), requested, newWaits: [], bypass: undefined }
   const { nextStep } = withNextStep(notificationWith({ path }), state)
-  expect(nextStep).toEqual(next && { at: timeOfDay(next[0]), after: next[1] * minute })
+  expect(nextStep).toEqual(next && { at: at(next[0]), after: next[1] * minute })
 })
 
 test('a group that does not escalate has no next step', () => {

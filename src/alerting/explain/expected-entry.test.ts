@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { at, db1, lastWith } from '../../../test/support/delivery-examples.ts'
+import { db1, lastWith } from '../../../test/support/delivery-examples.ts'
+import { at } from '../../../test/support/times-of-day.ts'
 import { hour } from '../../model/time/instant.ts'
 import { entryAt, nextPossibleMessage } from './expected-entry.ts'
 

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
-import { FlushBench, labelsOf, noon, timeOfDay } from '../../../test/support/flushes.ts'
+import { FlushBench } from '../../../test/support/flushes.ts'
+import { labelsOf } from '../../../test/support/named-alerts.ts'
 import { type ConfigParts, webhook } from '../../../test/support/timeline/timeline-words.ts'
+import { at, noon } from '../../../test/support/times-of-day.ts'
 import { directPath } from '../../model/delivery-path.ts'
 import { addressedTo, type Notification } from '../../model/notification.ts'
 import { hour, minute } from '../../model/time/instant.ts'
@@ -31,7 +33,7 @@ function toStep(bench: FlushBench): Notification {
 
 test.each<[string, ConfigParts, Partial<Notification>]>([
   ['a plain route has no hints', {}, {}],
-  ['a shift tells when it began', shift, { renotify: { at: timeOfDay('11:00'), reason: 'shift began' } }],
+  ['a shift tells when it began', shift, { renotify: { at: at('11:00'), reason: 'shift began' } }],
   ['a plain time interval does not', activeFromEleven({ times: [{ start_time: '11:00', end_time: '19:00' }] }), {}],
   ['a rota tells when its member came on call', rota, { renotify: { at: noon, reason: 'shift began' } }],
 ])('%s', async (_, parts, hints) => {
@@ -53,7 +55,7 @@ test('the end of a silence with renotify is a hint', async () => {
   await bench.silence('A', { tocsin_renotify: 'true' })
   await bench.until('1h')
   const { renotify } = withDeliveryHints(bench.snapshot(), bench.context)
-  expect(renotify).toEqual({ at: timeOfDay('13:00'), reason: 'silence ended' })
+  expect(renotify).toEqual({ at: at('13:00'), reason: 'silence ended' })
 })
 
 test('a route that escalates tells when its first step is due', async () => {
@@ -61,7 +63,7 @@ test('a route that escalates tells when its first step is due', async () => {
   await bench.post('A')
   await bench.until('1m')
   const { nextStep } = withDeliveryHints(bench.snapshot(), bench.context)
-  expect(nextStep).toEqual({ at: timeOfDay('12:10:30'), after: 10 * minute })
+  expect(nextStep).toEqual({ at: at('12:10:30'), after: 10 * minute })
 })
 
 test('an alert that waits for resends is not due, except at a step that someone has asked for', async () => {

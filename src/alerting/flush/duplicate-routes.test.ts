@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { alertsOf, configOf, FlushBench } from '../../../test/support/flushes.ts'
+import { configOf, FlushBench } from '../../../test/support/flushes.ts'
+import { alertsOf } from '../../../test/support/named-alerts.ts'
 import { isResolvedByDuplicate, leaveResolutionsToDuplicate } from './duplicate-routes.ts'
 
 /** By default, a group is muted, has `notify_resolved_when_muted`, and has the alerts A and B. */

@@ -1,8 +1,9 @@
 // The handovers are at 13:00. The regular flushes are at 12:55:30 and 13:00:30.
 
 import { expect, test } from 'vitest'
-import { FlushBench, noon, timeOfDay } from '../../../test/support/flushes.ts'
+import { FlushBench } from '../../../test/support/flushes.ts'
 import { type ConfigParts, webhook, type YamlObject } from '../../../test/support/timeline/timeline-words.ts'
+import { at, noon } from '../../../test/support/times-of-day.ts'
 import { hour } from '../../model/time/instant.ts'
 
 const rotations = [{ from: '2026-01-05 12:00', every: '1h', receivers: ['a', 'b'] }]
@@ -94,8 +95,8 @@ test.each<[string, ConfigParts, string, string?]>([
 ])('the first handover in a span: %s', async (_, parts, last, expected = undefined) => {
   const bench = await firingSince('0s', parts)
   const first = bench.context.handovers.firstIn(bench.group().route, {
-    first: timeOfDay('12:30'),
-    last: timeOfDay(last),
+    first: at('12:30'),
+    last: at(last),
   })
-  expect(first).toBe(expected && timeOfDay(expected))
+  expect(first).toBe(expected && at(expected))
 })

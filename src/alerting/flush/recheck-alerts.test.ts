@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
-import { alertsOf, FlushBench, namesOf, noon, timeOfDay } from '../../../test/support/flushes.ts'
+import { FlushBench } from '../../../test/support/flushes.ts'
+import { alertsOf, namesOf } from '../../../test/support/named-alerts.ts'
 import { type ConfigParts, webhook } from '../../../test/support/timeline/timeline-words.ts'
+import { at, noon } from '../../../test/support/times-of-day.ts'
 import { directPath } from '../../model/delivery-path.ts'
 import { withMarks } from '../../model/marks.ts'
 import type { Notification } from '../../model/notification.ts'
@@ -75,7 +77,7 @@ test('an alert that the store has forgotten has resolved, and keeps its end if i
   const bench = await FlushBench.start()
   await bench.until('10m')
   const rechecked = recheckAlerts(alertsOf('A -B'), () => ({ receiver: 'a' }), bench.context)
-  expect(rechecked.map(({ alert }) => alert.endsAt.at)).toEqual([timeOfDay('12:09:59'), noon])
+  expect(rechecked.map(({ alert }) => alert.endsAt.at)).toEqual([at('12:09:59'), noon])
 })
 
 test('the current version of a firing alert has no end, and has the marks of the copy', async () => {

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
-import { FlushBench, namesOf, timeOfDay } from '../../../test/support/flushes.ts'
+import { FlushBench } from '../../../test/support/flushes.ts'
+import { namesOf } from '../../../test/support/named-alerts.ts'
 import { fire, timelineOf } from '../../../test/support/timeline/intervention-words.ts'
 import { config, defaultTimings, receiver, silence } from '../../../test/support/timeline/timeline-words.ts'
+import { at } from '../../../test/support/times-of-day.ts'
 import { minute } from '../../model/time/instant.ts'
 import { previewStages, removeSuppressed } from './remove-suppressed.ts'
 
@@ -58,6 +60,6 @@ test('a flush in which all alerts are suppressed ends the retries of the previou
 test('a preview applies the silences as they will be', async () => {
   const bench = await notified()
   await bench.silence('A')
-  const at = (time: string) => previewStages(bench.snapshot(), { at: timeOfDay(time) }, bench.context).notification
-  expect([namesOf(at('13:00').alerts), namesOf(at('13:01').alerts)]).toEqual(['B', 'A B'])
+  const previewAt = (time: string) => previewStages(bench.snapshot(), { at: at(time) }, bench.context).notification
+  expect([namesOf(previewAt('13:00').alerts), namesOf(previewAt('13:01').alerts)]).toEqual(['B', 'A B'])
 })

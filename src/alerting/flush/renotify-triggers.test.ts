@@ -1,16 +1,17 @@
 import { expect, test } from 'vitest'
 import { notificationWith } from '../../../test/support/delivery.ts'
-import { alertsOf, noon, timeOfDay } from '../../../test/support/flushes.ts'
+import { alertsOf } from '../../../test/support/named-alerts.ts'
+import { at, noon } from '../../../test/support/times-of-day.ts'
 import { directPath, toFallbackOf } from '../../model/delivery-path.ts'
 import type { Notification, NotificationReason } from '../../model/notification.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { EscalationState } from '../escalation/escalation-state.ts'
 import { type RenotifyTriggers, withRenotify } from './renotify-triggers.ts'
 
-const early = timeOfDay('10:10')
-const late = timeOfDay('10:30')
+const early = at('10:10')
+const late = at('10:30')
 /** All alerts have begun to fire at this time. */
-const start = timeOfDay('10:20')
+const start = at('10:20')
 const begun = (names: string) => alertsOf(names).map((alert) => ({ ...alert, startsAt: timestampOf(start) }))
 
 const escalating = (fields: Partial<EscalationState>): RenotifyTriggers => ({

@@ -2,7 +2,8 @@
 // timelines begin, `b` an hour later, and then `c`.
 
 import { expect, test } from 'vitest'
-import { FlushBench, namesOf, timeOfDay } from '../../../test/support/flushes.ts'
+import { FlushBench } from '../../../test/support/flushes.ts'
+import { namesOf } from '../../../test/support/named-alerts.ts'
 import { PagerBooks } from '../../../test/support/servers/pager-books.ts'
 import { fire, type Steps, timelineOf } from '../../../test/support/timeline/intervention-words.ts'
 import {
@@ -18,6 +19,7 @@ import {
   webhook,
   type YamlObject,
 } from '../../../test/support/timeline/timeline-words.ts'
+import { at } from '../../../test/support/times-of-day.ts'
 import { minute } from '../../model/time/instant.ts'
 
 const rotations = [{ from: '2026-01-05 12:00', every: '1h', receivers: ['a', 'b', 'c'] }]
@@ -163,7 +165,7 @@ test('a resolution that a former member does not need does not stay in the group
 test('an alert that resolves just before the handover is resolved only for the member who got it', async () => {
   const bench = await paged('A')
   await bench.post('-A B')
-  const forecast = bench.context.retiredPaths.asSentToMember(bench.snapshot(), bench.group(), timeOfDay('13:00'))
+  const forecast = bench.context.retiredPaths.asSentToMember(bench.snapshot(), bench.group(), at('13:00'))
   expect(namesOf(forecast.alerts)).toBe('B')
   await bench.until('1h10m')
   expect(bench.sent.slice(1)).toEqual(['1h a all alerts resolved: -A', '1h b first notification: B'])

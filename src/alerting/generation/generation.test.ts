@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
-import { FlushBench, labelsOf, longName, noon, slowPattern } from '../../../test/support/flushes.ts'
+import { FlushBench, longName, slowPattern } from '../../../test/support/flushes.ts'
+import { labelsOf } from '../../../test/support/named-alerts.ts'
+import { noon } from '../../../test/support/times-of-day.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { CoordinatorOptions } from '../coordinator/coordinator.ts'
 

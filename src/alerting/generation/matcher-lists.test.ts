@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { configOf, labelsOf, longName, slowPattern } from '../../../test/support/flushes.ts'
+import { configOf, longName, slowPattern } from '../../../test/support/flushes.ts'
+import { labelsOf } from '../../../test/support/named-alerts.ts'
 import type { ConfigParts } from '../../../test/support/timeline/timeline-words.ts'
 import { matcherListsOf } from './matcher-lists.ts'
 

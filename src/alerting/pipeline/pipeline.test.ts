@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import { notificationWith } from '../../../test/support/delivery.ts'
-import { alertsOf, configOf, labelsOf, namesOf, noon, timeOfDay } from '../../../test/support/flushes.ts'
+import { configOf } from '../../../test/support/flushes.ts'
+import { alertsOf, labelsOf, namesOf } from '../../../test/support/named-alerts.ts'
+import { at, noon } from '../../../test/support/times-of-day.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
@@ -23,15 +25,14 @@ function openPipeline() {
   bus.on('notification stopped', ({ reason, alerts }) => events.push(`${reason}: ${alerts.length}`))
   const inhibitor = new Inhibitor(inhibitRules, () => 0)
   for (const source of alertsOf('HostDown'))
-    inhibitor.alertChanged({ ...source, endsAt: timestampOf(timeOfDay('12:04')) }, noon)
+    inhibitor.alertChanged({ ...source, endsAt: timestampOf(at('12:04')) }, noon)
   const pipeline = new Pipeline({
     bus,
     inhibitor,
     timeIntervals,
     receiverLabels: new Map(),
     silences: {
-      silencedBy: (labels, at) =>
-        /Silenced|Both/.test(labels.get('alertname')) && at < timeOfDay('13:00') ? ['s'] : [],
+      silencedBy: (labels, now) => (/Silenced|Both/.test(labels.get('alertname')) && now < at('13:00') ? ['s'] : []),
     },
   })
   return { pipeline, events }
@@ -59,7 +60,7 @@ test("all that suppresses an alert is listed, in Alertmanager's order", () => {
 test('in a preview, silences and time intervals end, but inhibitions last', () => {
   const { pipeline, events } = openPipeline()
   const snapshot = flushOf('Inhibited Silenced', { muteTimeIntervals: ['lunch'] })
-  expect(namesOf(pipeline.preview(snapshot, timeOfDay('13:00')).alerts)).toBe('Silenced')
+  expect(namesOf(pipeline.preview(snapshot, at('13:00')).alerts)).toBe('Silenced')
   expect(events).toEqual([])
 })
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { notificationWith } from '../../../test/support/delivery.ts'
-import { alertsOf, namesOf, noon } from '../../../test/support/flushes.ts'
+import { alertsOf, namesOf } from '../../../test/support/named-alerts.ts'
+import { noon } from '../../../test/support/times-of-day.ts'
 import { addResolved } from './resolved-when-muted.ts'
 
 /** `unknown` are the alerts that no integration has as firing. */

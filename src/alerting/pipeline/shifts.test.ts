@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { configOf, timeOfDay } from '../../../test/support/flushes.ts'
+import { configOf } from '../../../test/support/flushes.ts'
+import { at } from '../../../test/support/times-of-day.ts'
 import { hour } from '../../model/time/instant.ts'
 import { isShift, startOfShift } from './shifts.ts'
 import type { TimedRoute } from './time-intervals.ts'
@@ -36,5 +37,5 @@ test.each<[string, TimedRoute, string, string | undefined]>([
   ['of two shifts, the later one counts', activeIn('6-10', '12-16'), '13:00', '12:00'],
   ['a start that is as old as the period does not', activeIn('6-10', '10-14'), '14:00', undefined],
 ])('%s', (_, route, now, start) => {
-  expect(startOfShift(route, timeIntervals, { now: timeOfDay(now), within: 8 * hour })).toBe(start && timeOfDay(start))
+  expect(startOfShift(route, timeIntervals, { now: at(now), within: 8 * hour })).toBe(start && at(start))
 })

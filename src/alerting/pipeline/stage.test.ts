@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { notificationWith } from '../../../test/support/delivery.ts'
-import { alertsOf, labelsOf, namesOf } from '../../../test/support/flushes.ts'
+import { alertsOf, labelsOf, namesOf } from '../../../test/support/named-alerts.ts'
 import { alertStage, notificationStage, runStages, type Stage } from './stage.ts'
 
 const notification = notificationWith({ alerts: alertsOf('A B') })

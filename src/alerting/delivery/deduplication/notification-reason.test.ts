@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert, notificationWith } from '../../../../test/support/delivery.ts'
 import {
-  at,
   db1,
   db1Resolved,
   db2,
@@ -11,6 +10,7 @@ import {
   lastWith,
   stepPath,
 } from '../../../../test/support/delivery-examples.ts'
+import { at } from '../../../../test/support/times-of-day.ts'
 import { hour, minute } from '../../../model/time/instant.ts'
 import { identitiesOf, LastNotification } from '../../notification-log/last-notification.ts'
 import { notificationReason } from './notification-reason.ts'

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert, deliveryOf, resolvedAt } from '../../../../test/support/delivery.ts'
+import { digestOf } from '../../../../test/support/delivery-bench.ts'
 import {
-  at,
   db1,
   db1Resolved,
   db2,
   db2Resolved,
-  digestOf,
   fallbackPath,
   fingerprintsOf,
   flushOf,
   type Logged,
   lastWith,
-  listOf,
 } from '../../../../test/support/delivery-examples.ts'
+import { namesOf } from '../../../../test/support/named-alerts.ts'
+import { at } from '../../../../test/support/times-of-day.ts'
 import type { Alert } from '../../../model/alert.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { day, hour } from '../../../model/time/instant.ts'
@@ -118,7 +118,7 @@ test.each<[string, Alert[], Alert[] | undefined, boolean, string | undefined]>([
 })
 
 test('a digest is sent even if all its alerts have resolved', () => {
-  expect(findUpdate(digestOf([db1Resolved]), { last: undefined, sendResolved: true })?.reason).toBe(
+  expect(findUpdate(digestOf([db1Resolved], '11:00'), { last: undefined, sendResolved: true })?.reason).toBe(
     'all alerts resolved',
   )
 })
@@ -135,11 +135,11 @@ test.each<[string, Notification, LastNotification | undefined, Alert[]]>([
 })
 
 test.each<[string, LastNotification | undefined, string]>([
-  ['stays in the messages to a step that was paged for it', lastWith([db1]), 'db-1, db-2'],
+  ['stays in the messages to a step that was paged for it', lastWith([db1]), 'db-1 db-2'],
   ['is not sent to a later step', undefined, 'db-2'],
   ['is not sent to a step that was paged for an earlier episode', lastWith([db1], { withheld: [db1] }), 'db-2'],
 ])('an alert that is not due %s', (_, last, expected) => {
-  expect(listOf(alertsFor(last, flushOf([db1, db2], { notDue: fingerprintsOf(db1) })))).toBe(expected)
+  expect(namesOf(alertsFor(last, flushOf([db1, db2], { notDue: fingerprintsOf(db1) })))).toBe(expected)
 })
 
 test.each<[string, Logged, string]>([
@@ -147,7 +147,7 @@ test.each<[string, Logged, string]>([
   ['fires again if that was three seconds ago', { at: at('10:59:57'), receivedAt: at('10:59:57') }, ''],
   ['fires again if this instance did so', { at: at('10:59:59') }, ''],
 ])('a firing alert that was reported as resolved %s', (_, logged, expected) => {
-  expect(listOf(justResolved(lastWith([db1Resolved, db2], logged), flushOf([db1, db2])))).toBe(expected)
+  expect(namesOf(justResolved(lastWith([db1Resolved, db2], logged), flushOf([db1, db2])))).toBe(expected)
 })
 
 test.each([

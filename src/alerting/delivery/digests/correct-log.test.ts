@@ -1,15 +1,17 @@
 import { expect, test } from 'vitest'
-import { deliverySources, ended, fires, heldEntry, time, webhookOf } from '../../../../test/support/delivery-bench.ts'
+import { deliverySources, heldEntry, webhookOf } from '../../../../test/support/delivery-bench.ts'
+import { firingAlert, resolvedAlert } from '../../../../test/support/named-alerts.ts'
+import { at } from '../../../../test/support/times-of-day.ts'
 import type { Alert, AlertStatus } from '../../../model/alert.ts'
 import { correctLog, type Outcome, unsent } from './correct-log.ts'
 
-const disk = fires('DiskFull')
-const other = fires('Other')
+const disk = firingAlert('DiskFull')
+const other = firingAlert('Other')
 /** DiskFull was held for the digest of 10:10. */
 const entry = (isNew = true) => ({ ...heldEntry(disk, { isNew }), key: '' })
-const sent = (alertStatus: AlertStatus, at = '10:10'): Outcome => ({
+const sent = (alertStatus: AlertStatus, time = '10:10'): Outcome => ({
   entry: entry(),
-  status: { state: 'named', alertStatus, at: time(at) },
+  status: { state: 'named', alertStatus, at: at(time) },
   alertStatus,
 })
 
@@ -35,7 +37,7 @@ test.each<[string, Case, AlertStatus | undefined]>([
   ['adds none that was sent before that message', { logged: [other], outcome: sent('firing', '10:04') }, undefined],
   [
     'adds none that has resolved by now',
-    { logged: [other], outcome: sent('firing'), stored: [ended('DiskFull', '10:10')] },
+    { logged: [other], outcome: sent('firing'), stored: [resolvedAlert('DiskFull', '10:10')] },
     undefined,
   ],
   ['adds none that the store has forgotten', { logged: [other], outcome: sent('firing'), stored: [] }, undefined],
@@ -46,15 +48,15 @@ test.each<[string, Case, AlertStatus | undefined]>([
   ],
 ])('the correction %s', async (_, { logged: [alert, dueAt], outcome, stored = [disk] }, expected) => {
   const sources = deliverySources({ start: '10:05' })
-  const hold = dueAt === undefined ? undefined : { dueAt: time(dueAt), hasIncident: false, sentAt: undefined }
+  const hold = dueAt === undefined ? undefined : { dueAt: at(dueAt), hasIncident: false, sentAt: undefined }
   await sources.log('group', [alert], { hold })
   sources.alerts.replace(stored)
-  await correctLog([outcome], { ...sources, integration: webhookOf('team'), now: time('10:10') })
+  await correctLog([outcome], { ...sources, integration: webhookOf('team'), now: at('10:10') })
   expect(sources.notificationLog.last('group', webhookOf('team'))?.statusOf(disk.labels)).toBe(expected)
 })
 
 test('a group without a log entry does not get one', async () => {
   const sources = deliverySources()
-  await correctLog([sent('firing')], { ...sources, integration: webhookOf('team'), now: time('10:10') })
+  await correctLog([sent('firing')], { ...sources, integration: webhookOf('team'), now: at('10:10') })
   expect(sources.notificationLog.size).toBe(0)
 })

@@ -1,17 +1,18 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert } from '../../../../test/support/delivery.ts'
-import { digestOf, ended, fires, forStep, namesOf, webhookOf } from '../../../../test/support/delivery-bench.ts'
+import { digestOf, forStep, webhookOf } from '../../../../test/support/delivery-bench.ts'
+import { firingAlert, namesOf, resolvedAlert } from '../../../../test/support/named-alerts.ts'
 import type { Alert } from '../../../model/alert.ts'
 import { toFallbackOf } from '../../../model/delivery-path.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { closingSummary, withListedAlerts } from './digest-summary.ts'
 
-const digest = digestOf([fires('Earlier')])
+const digest = digestOf([firingAlert('Earlier')])
 const summaryOf = (listed: readonly Alert[], more: Partial<Notification> = {}) =>
   withListedAlerts({ ...digest, ...more }, listed).alerts[0]
-const a = fires('A')
-const b = fires('B')
-const over = ended('C', '10:05')
+const a = firingAlert('A')
+const b = firingAlert('B')
+const over = resolvedAlert('C', '10:05')
 
 test.each([
   ['the summary comes first, and the alerts follow by name', [over, a, b], 'TocsinDigest A B -C'],
@@ -32,7 +33,7 @@ test.each([
   [20, /A29 \(1\)$/],
   [21, /A29 \(1\), …$/],
 ])('of %i names, the description has the first 20', (length, end) => {
-  const listed = Array.from({ length }, (_, index) => fires(`A${10 + index}`))
+  const listed = Array.from({ length }, (_, index) => firingAlert(`A${10 + index}`))
   expect(summaryOf(listed)?.annotations.get('description')).toMatch(end)
 })
 

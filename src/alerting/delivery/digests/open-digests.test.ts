@@ -1,16 +1,8 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert, notificationWith } from '../../../../test/support/delivery.ts'
-import {
-  deliverySources,
-  digestOf,
-  ended,
-  fires,
-  forStep,
-  namesOf,
-  time,
-  timeText,
-  webhookOf,
-} from '../../../../test/support/delivery-bench.ts'
+import { deliverySources, digestOf, forStep, webhookOf } from '../../../../test/support/delivery-bench.ts'
+import { firingAlert, namesOf, resolvedAlert } from '../../../../test/support/named-alerts.ts'
+import { at, timeOf } from '../../../../test/support/times-of-day.ts'
 import type { Alert } from '../../../model/alert.ts'
 import { toFallbackOf } from '../../../model/delivery-path.ts'
 import { noticeLabel } from '../../../model/notice.ts'
@@ -18,10 +10,10 @@ import { addressedTo, type Notification } from '../../../model/notification.ts'
 import { day } from '../../../model/time/instant.ts'
 import { OpenDigests } from './open-digests.ts'
 
-const db1 = fires('db-1')
-const db2 = fires('db-2')
-const db1Ended = ended('db-1', '10:10')
-const db2Ended = ended('db-2', '10:10')
+const db1 = firingAlert('db-1')
+const db2 = firingAlert('db-2')
+const db1Ended = resolvedAlert('db-1', '10:10')
+const db2Ended = resolvedAlert('db-2', '10:10')
 
 function atFallback(...alerts: readonly Alert[]): Notification {
   const digest = digestOf(alerts)
@@ -36,7 +28,7 @@ function setUp(messages: readonly Notification[], sources = deliverySources({ st
     sendsResolved: () => integration.sendResolved,
     release: () => void integration.released++,
     async notify({ now, receiver, alerts }: Notification) {
-      attempts.push(`${timeText(now)} ${receiver}: ${namesOf(alerts)}`)
+      attempts.push(`${timeOf(now)} ${receiver}: ${namesOf(alerts, now)}`)
       return integration.accepts
     },
   }
@@ -57,14 +49,14 @@ test.each<[string, Notification[], Alert[], ...string[]]>([
   ],
   [
     'an alert that the store has forgotten counts as resolved',
-    [digestOf([fires('Gone')])],
+    [digestOf([firingAlert('Gone')])],
     [],
     '10:11 team: -TocsinDigest',
   ],
   [
     'an alert that had resolved before the digest called it firing is resolved with the digest',
     [digestOf([db1])],
-    [ended('db-1', '10:09')],
+    [resolvedAlert('db-1', '10:09')],
     '10:11 team: -TocsinDigest -db-1',
   ],
   ['a fallback also gets the resolutions', [atFallback(db1)], [db1Ended], '10:11 backup: -TocsinDigest -db-1'],
@@ -131,7 +123,7 @@ test('a refused resolution is sent again after five minutes', async () => {
 
 test('its delivery is given up when the alert fires again', async () => {
   const { integration, alerts, attempts, until } = await refused()
-  alerts.replace([fires('db-1', '10:11')])
+  alerts.replace([firingAlert('db-1', '10:11')])
   await until('10:30')
   expect([attempts.length, integration.released]).toEqual([1, 1])
 })
@@ -148,7 +140,7 @@ test('an open digest survives a restart, and is not closed before the server may
   await before('10:11')
   const { alerts, server, attempts, until } = setUp([], deliverySources({ storage, start: '10:12' }))
   alerts.replace([db1Ended])
-  server.startAt = time('10:15')
+  server.startAt = at('10:15')
   await until('10:30')
   expect(attempts).toEqual(['10:15 backup: -TocsinDigest -db-1'])
 })

@@ -2,22 +2,13 @@
 
 import { expect, test } from 'vitest'
 import { notificationWith } from '../../../../test/support/delivery.ts'
-import {
-  digestAt,
-  digestOf,
-  ended,
-  fires,
-  heldEntry,
-  queueBench,
-  time,
-  webhookOf,
-} from '../../../../test/support/delivery-bench.ts'
+import { digestAt, digestOf, heldEntry, queueBench, webhookOf } from '../../../../test/support/delivery-bench.ts'
+import { firingAlert, resolvedAlert } from '../../../../test/support/named-alerts.ts'
 import { type Timeline, timeline } from '../../../../test/support/timeline/timeline.ts'
 import { playTimeline } from '../../../../test/support/timeline/timeline-player.ts'
 import { openVirtualTestbed } from '../../../../test/support/timeline/timeline-virtual.ts'
 import {
   alert,
-  at,
   config,
   crash,
   expire,
@@ -30,6 +21,7 @@ import {
   webhook,
   type YamlObject,
 } from '../../../../test/support/timeline/timeline-words.ts'
+import { at } from '../../../../test/support/times-of-day.ts'
 import type { Alert } from '../../../model/alert.ts'
 import { minute } from '../../../model/time/instant.ts'
 import { RateLimits } from './rate-limits.ts'
@@ -275,7 +267,13 @@ test('a receiver shows when its digest is sent after a reload has shortened the 
   const limited = (per: string) => configOf({ rate_limit: { notifications: 1, per } })
   await using testbed = await openVirtualTestbed({ config: limited('1h') })
   await playTimeline(
-    { steps: [at(0, post(lasting('A'), lasting('B'))), at(60, reload(limited('5m')))], until: 120 },
+    {
+      steps: [
+        { at: 0, actions: [post(lasting('A'), lasting('B'))] },
+        { at: 60, actions: [reload(limited('5m'))] },
+      ],
+      until: 120,
+    },
     testbed,
   )
   const { body } = await testbed.call({ method: 'GET', path: '/api/tocsin/v1/receivers' })
@@ -288,7 +286,7 @@ function limitedTo(notifications: number) {
   const limits = new RateLimits(bench)
   limits.configure([{ name: 'team', rateLimit: { notifications, per: 10 * minute } }])
   /** Resolves with the data for the log if the group's notification is held, and with `sent` otherwise. */
-  const offer = async (groupKey: string, alerts: readonly Alert[] = [fires('A')]) => {
+  const offer = async (groupKey: string, alerts: readonly Alert[] = [firingAlert('A')]) => {
     const unknown = { firing: [], resolved: [], previous: undefined, lastNotified: undefined, hasIncident: false }
     const update = { ...unknown, alerts, reason: 'first notification' } as const
     return (await limits.hold(update, notificationWith({ groupKey, alerts }), webhookOf('team'))) ?? 'sent'
@@ -299,7 +297,7 @@ function limitedTo(notifications: number) {
 test('a limit of two lets two groups pass in each window, however often they are retried', async () => {
   const { offer, until } = limitedTo(2)
   const results = [await offer('one'), await offer('one'), await offer('two'), await offer('three')]
-  expect(results).toMatchObject(['sent', 'sent', 'sent', { tocsinDigestAt: time('10:10') }])
+  expect(results).toMatchObject(['sent', 'sent', 'sent', { tocsinDigestAt: at('10:10') }])
   await until('10:10')
   expect(await offer('three')).toBe('sent')
 })
@@ -307,24 +305,24 @@ test('a limit of two lets two groups pass in each window, however often they are
 test('an alert is not added to a digest that was sent ahead of its time', async () => {
   const { offer, log, limits } = limitedTo(1)
   await offer('other')
-  await log(digestAt('10:10').groupKey, [fires('B')])
+  await log(digestAt('10:10').groupKey, [firingAlert('B')])
   await offer('group')
-  expect(limits.digestOf('team')).toEqual({ alerts: 1, dueAt: time('10:10') + 1 })
+  expect(limits.digestOf('team')).toEqual({ alerts: 1, dueAt: at('10:10') + 1 })
 })
 
 test('the log remembers when held alerts were last sent', async () => {
   const { offer, log, until } = limitedTo(1)
-  await log('group', [fires('A')])
+  await log('group', [firingAlert('A')])
   await until('10:05')
   await offer('other')
-  expect(await offer('group', [fires('A'), fires('New')])).toMatchObject({ tocsinSentAt: time('10:00') })
+  expect(await offer('group', [firingAlert('A'), firingAlert('New')])).toMatchObject({ tocsinSentAt: at('10:00') })
 })
 
 test('a held alert is new again after another digest has resolved its earlier episode', async () => {
   const { queue, announce, until } = limitedTo(1)
-  const again = fires('A', '10:05')
+  const again = firingAlert('A', '10:05')
   await until('10:10')
   await queue.add([heldEntry(again, { dueAt: '10:20', isNew: false })])
-  announce(digestOf([ended('A', '10:03')]))
+  announce(digestOf([resolvedAlert('A', '10:03')]))
   expect(queue.get(digestAt('10:20').groupKey)?.entries.get(again.labels.fingerprint)?.[0]?.source?.isNew).toBe(true)
 })

@@ -2,27 +2,25 @@ import { expect, test } from 'vitest'
 import {
   deliverySources,
   digestAt,
-  ended,
-  fires,
   forStep,
   heldEntry,
-  namesOf,
   queueBench,
-  time,
   webhookOf,
 } from '../../../../test/support/delivery-bench.ts'
+import { firingAlert, namesOf, resolvedAlert } from '../../../../test/support/named-alerts.ts'
+import { at } from '../../../../test/support/times-of-day.ts'
 import type { OutboxEntry } from '../outbox/outbox-entry.ts'
 import { type DigestContext, recheckDigest } from './recheck-digest.ts'
 
 type Bench = ReturnType<typeof queueBench>
 
 const { groupKey } = digestAt('10:10')
-const a = fires('A')
+const a = firingAlert('A')
 
 /** Rechecks the digest of 10:10. Returns the lists that are not empty. */
 function recheck(bench: Bench, held: readonly OutboxEntry[], more: Partial<DigestContext> = {}) {
   const entries = held.map((entry) => ({ ...entry, key: '' }))
-  const usual = { groupKey, integration: webhookOf('team'), sendResolved: true, hasNext: true, now: time('10:10') }
+  const usual = { groupKey, integration: webhookOf('team'), sendResolved: true, hasNext: true, now: at('10:10') }
   const { listed, finished, late, lost, outcomes } = recheckDigest(entries, { ...bench, ...usual, ...more })
   return {
     listed: namesOf(listed) || undefined,
@@ -42,7 +40,7 @@ test.each([
   ['last', [forStep(a), a]],
 ])("the route's copy is listed in place of the step's, also if it was held %s", (_, copies) => {
   const entries = copies.map((copy) => ({ ...heldEntry(copy), key: '' }))
-  const context = { groupKey, integration: webhookOf('team'), sendResolved: true, hasNext: true, now: time('10:10') }
+  const context = { groupKey, integration: webhookOf('team'), sendResolved: true, hasNext: true, now: at('10:10') }
   const { listed } = recheckDigest(entries, { ...queueBench(), ...context })
   expect(listed.map(({ marks }) => marks?.escalation)).toEqual([undefined])
 })
@@ -59,15 +57,15 @@ test.each([
 
 test("a step's resolution moves to the next digest while the alert fires again and is not due at the step", () => {
   const bench = queueBench()
-  bench.alerts.replace([fires('A', '10:08')])
+  bench.alerts.replace([firingAlert('A', '10:08')])
   bench.server.rechecks.A = { verdict: 'rerouted' }
-  const entry = heldEntry(forStep(ended('A', '10:03')), { isNew: false })
+  const entry = heldEntry(forStep(resolvedAlert('A', '10:03')), { isNew: false })
   expect(recheck(bench, [entry])).toEqual({ late: '-A', logAs: 'firing' })
 })
 
 test('a new alert that has resolved is lost to an integration without send_resolved', () => {
   const bench = queueBench()
-  bench.alerts.replace([ended('A', '10:03')])
+  bench.alerts.replace([resolvedAlert('A', '10:03')])
   expect(recheck(bench, [heldEntry(a)], { sendResolved: false })).toEqual({
     finished: 'A',
     lost: '-A',
@@ -77,8 +75,12 @@ test('a new alert that has resolved is lost to an integration without send_resol
 
 test('once the digest is sent, its alerts are logged as it had them, and others move to the next digest', async () => {
   const bench = queueBench()
-  await bench.log(groupKey, [ended('A', '10:00')])
-  expect(recheck(bench, [heldEntry(a), heldEntry(fires('B'))])).toEqual({ finished: 'A', late: 'B', logAs: 'resolved' })
+  await bench.log(groupKey, [resolvedAlert('A', '10:00')])
+  expect(recheck(bench, [heldEntry(a), heldEntry(firingAlert('B'))])).toEqual({
+    finished: 'A',
+    late: 'B',
+    logAs: 'resolved',
+  })
 })
 
 test('an alert that its own group has sent leaves the digest without a correction', async () => {
@@ -95,8 +97,8 @@ test.each([
   const bench = queueBench()
   const holder = isHeldByOther ? deliverySources() : bench
   await bench.queue.add([heldEntry(a)])
-  await holder.log('group', [a], { hold: { dueAt: time('10:10'), hasIncident: false, sentAt: undefined } })
+  await holder.log('group', [a], { hold: { dueAt: at('10:10'), hasIncident: false, sentAt: undefined } })
   bench.notificationLog.merge([...holder.notificationLog.entries()])
   bench.server.rechecks.A = { verdict: 'rerouted', lacksRoute: true }
-  expect(recheck(bench, [heldEntry(a)], { now: time(now) })).toEqual(expected)
+  expect(recheck(bench, [heldEntry(a)], { now: at(now) })).toEqual(expected)
 })

@@ -5,15 +5,13 @@ import { notificationWith } from '../../../../test/support/delivery.ts'
 import {
   digestAt,
   digestOf,
-  ended,
-  fires,
   forStep,
   heldEntry,
-  namesOf,
   queueBench,
-  time,
   webhookOf,
 } from '../../../../test/support/delivery-bench.ts'
+import { firingAlert, namesOf, resolvedAlert } from '../../../../test/support/named-alerts.ts'
+import { at } from '../../../../test/support/times-of-day.ts'
 import type { Alert } from '../../../model/alert.ts'
 import { directPath, keyOf, toFallbackOf } from '../../../model/delivery-path.ts'
 import { addressedTo, type Notification } from '../../../model/notification.ts'
@@ -32,9 +30,9 @@ interface Case {
   readonly isUndelivered?: boolean
 }
 
-const a = fires('A', '09:00')
-const b = fires('B')
-const aEnded = ended('A', '10:03')
+const a = firingAlert('A')
+const b = firingAlert('B')
+const aEnded = resolvedAlert('A', '10:03')
 const own = digestAt('10:10').groupKey
 const earlier = digestAt('10:00').groupKey
 const inEarlier = (alert: Alert) => [heldEntry(alert, { dueAt: '10:00' })]
@@ -45,7 +43,7 @@ async function setUp({ held, others = [], got, isUndelivered = false }: Case) {
   const bench = queueBench()
   await bench.until('10:05')
   await bench.queue.add([heldEntry(held), heldEntry(b), ...others])
-  await bench.log('group', [held, b], { hold: { dueAt: time('10:10'), hasIncident: false, sentAt: undefined } })
+  await bench.log('group', [held, b], { hold: { dueAt: at('10:10'), hasIncident: false, sentAt: undefined } })
   const [key, ...alerts] = got ?? []
   if (key) await bench.log(atBackup(key), alerts, { integration: backup })
   const targetsOf = ({ receiver, groupKey }: Notification) =>
@@ -69,7 +67,7 @@ test.each<[string, Case, string]>([
   ['no alert that its group has sent there', { held: a, got: ['group', a] }, 'B'],
   ['no resolution that its group has sent there', { held: aEnded, got: ['group', aEnded] }, 'B'],
   ['the resolution of what it has as firing', { held: aEnded, got: ['group', a] }, '-A B'],
-  ['an alert that has fired again since', { held: fires('A', '10:08'), got: ['group', a] }, 'A B'],
+  ['an alert that has fired again since', { held: firingAlert('A', '10:08'), got: ['group', a] }, 'A B'],
   [
     "no alert that it got with the other integration's digest",
     { held: a, got: [digestAt('10:10', 1).groupKey, a] },

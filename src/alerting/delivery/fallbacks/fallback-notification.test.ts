@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { notificationWith } from '../../../../test/support/delivery.ts'
-import { fires } from '../../../../test/support/delivery-bench.ts'
+import { firingAlert } from '../../../../test/support/named-alerts.ts'
 import { directPath } from '../../../model/delivery-path.ts'
 import { fallbackAnnotation, withMarks } from '../../../model/marks.ts'
 import { withFallbackMarks } from './fallback-notification.ts'
 
-const plain = fires('A')
+const plain = firingAlert('A')
 
 test.each([
   ['for a fallback names the receiver that has failed', ['team'], plain, 'team'],

@@ -1,16 +1,8 @@
 // Receivers that fail, and the fallbacks that stand in for them.
 
 import { expect, test } from 'vitest'
-import {
-  chainBench,
-  deliverySources,
-  digestAt,
-  ended,
-  fires,
-  time,
-  timeText,
-  webhookOf,
-} from '../../../../test/support/delivery-bench.ts'
+import { chainBench, deliverySources, digestAt, webhookOf } from '../../../../test/support/delivery-bench.ts'
+import { firingAlert, resolvedAlert } from '../../../../test/support/named-alerts.ts'
 import { type Timeline, timeline } from '../../../../test/support/timeline/timeline.ts'
 import type { Behaviour } from '../../../../test/support/timeline/timeline-case.ts'
 import {
@@ -28,6 +20,7 @@ import {
   webhook,
   type YamlObject,
 } from '../../../../test/support/timeline/timeline-words.ts'
+import { at, timeOf } from '../../../../test/support/times-of-day.ts'
 import { directPath, idOf } from '../../../model/delivery-path.ts'
 import type { DeliveryPolicy } from '../../../model/delivery-policy.ts'
 import { minute } from '../../../model/time/instant.ts'
@@ -239,8 +232,8 @@ test('the history has the beginning and the end', () =>
 
 // The remaining tests flush one group by hand, without a server.
 
-const db1 = fires('db-1')
-const db2 = fires('db-2')
+const db1 = firingAlert('db-1')
+const db2 = firingAlert('db-2')
 const to = (receiver: string, isMember = false) => ({ receiver, after: 2 * minute, isMember })
 
 /** `team` fails. Its fallback is `backup`, whose fallback is `last`, each after two minutes. */
@@ -253,7 +246,7 @@ function failing(team: Partial<DeliveryPolicy> = {}, sources = deliverySources()
   const bench = chainBench(policies, sources)
   const outages: string[] = []
   for (const type of ['fallback started', 'fallback ended'] as const)
-    bench.bus.on(type, ({ receiver }) => outages.push(`${timeText(bench.clock.now())} ${receiver}: ${type}`))
+    bench.bus.on(type, ({ receiver }) => outages.push(`${timeOf(bench.clock.now())} ${receiver}: ${type}`))
   bench.answers.team = 'fails'
   return { ...bench, outages }
 }
@@ -273,7 +266,7 @@ test('an outage lasts through a reload that keeps the fallback, until the receiv
   const { fallbacks, answers, outages, flush, until } = await standingIn()
   fallbacks.configure(new Map([['team', to('backup')]]))
   await until('10:05')
-  expect(fallbacks.standsInSince('team')).toBe(time('10:02'))
+  expect(fallbacks.standsInSince('team')).toBe(at('10:02'))
   answers.team = 'works'
   await flush(db1, db2)
   expect(outages).toEqual(['10:02 team: fallback started', '10:05 team: fallback ended'])
@@ -323,9 +316,9 @@ test('an alert that fires undelivered until 10:03, and again from 10:04, reaches
   const { accepted, flush, until } = failing({ fallback: { receiver: 'backup', after: 5 * minute } })
   await flush(db1)
   await until('10:03')
-  await flush(ended('db-1', '10:03'))
+  await flush(resolvedAlert('db-1', '10:03'))
   await until('10:04')
-  await flush(fires('db-1', '10:04'))
+  await flush(firingAlert('db-1', '10:04'))
   await until('10:10')
   expect(accepted).toEqual(['10:05 backup: db-1'])
 })
@@ -358,7 +351,7 @@ test('dropping a group ends the retries to its fallback', async () => {
 
 test('a retry does not page the fallback for an alert that has resolved since', async () => {
   const { accepted, flush, until } = await standingIn('fails')
-  await flush(ended('db-1', '10:02'), db2)
+  await flush(resolvedAlert('db-1', '10:02'), db2)
   await until('10:04')
   expect(accepted).toEqual(['10:02:10 backup: -db-1 db-2'])
 })
@@ -368,15 +361,15 @@ test('a resolution that waits for the fallback is not sent if the alert fires ag
   Object.assign(answers, { team: 'works', backup: 'fails' })
   await flush(db1, db2)
   await until('10:03')
-  await flush(ended('db-1', '10:03'), db2)
+  await flush(resolvedAlert('db-1', '10:03'), db2)
   Object.assign(answers, { team: 'fails', backup: 'works' })
-  await flush(fires('db-1', '10:03'), db2, fires('db-3'))
+  await flush(firingAlert('db-1', '10:03'), db2, firingAlert('db-3'))
   await until('10:04')
   expect(accepted).toEqual(['10:02 team: db-1 db-2', '10:03 team: -db-1 db-2'])
 })
 
 test.each([
-  ['keeps a resolution that the fallback cannot be sent yet', [ended('db-1', '10:02'), db2], false],
+  ['keeps a resolution that the fallback cannot be sent yet', [resolvedAlert('db-1', '10:02'), db2], false],
   ['has nothing to keep if no alert has resolved', [db1, db2], true],
 ])('with notify_resolved_when_muted, a silenced group %s', async (_, alerts, isDelivered) => {
   const { fallbacks, group, answers, server, notificationOf } = await standingIn()
@@ -388,7 +381,7 @@ test.each([
 test('the fallback is not sent a resolution that the group only keeps for a retired path', async () => {
   const { server, accepted, flush, until } = failing()
   await flush(db1)
-  server.group = [db1, ended('db-2', '09:55')]
+  server.group = [db1, resolvedAlert('db-2', '09:55')]
   await until('10:04')
   expect(accepted).toEqual(['10:02 backup: db-1'])
 })
@@ -400,7 +393,7 @@ test('the destinations say when the fallback is due, and list it once after it w
       .destinationsOf(notificationOf([db1]), group)
       .map(({ notification, dueAt }) => [notification.receiver, dueAt])
   await flush(db1)
-  expect(Object.fromEntries(destinations())).toEqual({ backup: time('10:02') })
+  expect(Object.fromEntries(destinations())).toEqual({ backup: at('10:02') })
   await until('10:02')
   expect(destinations()).toEqual(['team', 'backup', 'last'].map((name) => [name, undefined]))
 })
@@ -423,10 +416,10 @@ test.each([
   async (_, groupKey, receiver, otherKey, other) => {
     const { fallbacks, notificationOf, log, until } = failing()
     await until('10:30')
-    await log(otherKey, [ended('db-1', '10:30')], { integration: webhookOf(other) })
-    const again = fires('db-1', '11:00')
+    await log(otherKey, [resolvedAlert('db-1', '10:30')], { integration: webhookOf(other) })
+    const again = firingAlert('db-1', '11:00')
     const starts = fallbacks.episodeStartsOf(notificationOf([again], { groupKey, receiver }))
-    expect(starts.map((startOf) => startOf(again))).toContain(time('10:30'))
+    expect(starts.map((startOf) => startOf(again))).toContain(at('10:30'))
   },
 )
 

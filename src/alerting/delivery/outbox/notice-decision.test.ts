@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { at, db1, db2, hook, now } from '../../../../test/support/delivery-examples.ts'
+import { db1, db2, hook, now } from '../../../../test/support/delivery-examples.ts'
+import { at } from '../../../../test/support/times-of-day.ts'
 import { decideOnNotice } from './notice-decision.ts'
 import { digestEnvelope } from './outbox-entry.ts'
 

@@ -1,18 +1,20 @@
 import { expect, test } from 'vitest'
-import { digestAt, ended, forStep, heldEntry, time } from '../../../../test/support/delivery-bench.ts'
+import { digestAt, forStep, heldEntry } from '../../../../test/support/delivery-bench.ts'
+import { resolvedAlert } from '../../../../test/support/named-alerts.ts'
+import { at } from '../../../../test/support/times-of-day.ts'
 import { pathOfKey } from '../../../model/delivery-path.ts'
 import { noticeEntry, noticeNotification, outboxFormat, partKey } from './outbox-entry.ts'
 
 const notice = { id: '1', receiver: 'team', labels: { alertname: 'Reminder' }, annotations: {}, path: '/#/silences' }
-const reminder = noticeEntry(notice, { now: time('10:00'), externalURL: 'http://tocsin.test' })
-const held = heldEntry(forStep(ended('A', '10:03')))
+const reminder = noticeEntry(notice, { now: at('10:00'), externalURL: 'http://tocsin.test' })
+const held = heldEntry(forStep(resolvedAlert('A', '10:03')))
 const stored = JSON.parse(JSON.stringify(outboxFormat.encode(held)))
 
 test('a notice is due at once, and links to its page', () => {
   expect(reminder.envelope).toEqual({
     groupKey: 'notice:{id="1", receiver="team"}',
     receiver: 'team',
-    dueAt: time('10:00'),
+    dueAt: at('10:00'),
   })
   expect(reminder.alert.generatorURL).toBe('http://tocsin.test/#/silences')
 })

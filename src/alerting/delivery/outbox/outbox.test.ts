@@ -1,18 +1,10 @@
 // Tocsin's own notices, from the outbox to the integration. rate-limits.test.ts shows that the outbox survives a crash.
 
 import { expect, test, vi } from 'vitest'
-import {
-  digestAt,
-  ended,
-  fires,
-  heldEntry,
-  namesOf,
-  queueBench,
-  time,
-  timeText,
-  webhookOf,
-} from '../../../../test/support/delivery-bench.ts'
+import { digestAt, heldEntry, queueBench, webhookOf } from '../../../../test/support/delivery-bench.ts'
+import { firingAlert, namesOf, resolvedAlert } from '../../../../test/support/named-alerts.ts'
 import { parseConfig } from '../../../../test/support/parse-config.ts'
+import { at, timeOf } from '../../../../test/support/times-of-day.ts'
 import { SimulatedServer } from '../../../features/simulation/simulated-server.ts'
 import type { Notice } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
@@ -91,9 +83,9 @@ test.each<Case>([
 })
 
 const reminder = { id: '1', receiver: 'team', labels: { alertname: 'Reminder' }, annotations: {} }
-const a = fires('A')
-const b = fires('B')
-const hold = { dueAt: time('10:10'), hasIncident: false, sentAt: undefined }
+const a = firingAlert('A')
+const b = firingAlert('B')
+const hold = { dueAt: at('10:10'), hasIncident: false, sentAt: undefined }
 
 /** An outbox alone. `team` has windows of ten minutes. `lines` has the attempts, and what the outbox has given up. */
 function setUp() {
@@ -106,7 +98,7 @@ function setUp() {
   const lines: string[] = []
   const attempts: Notification[] = []
   const standIns: Recipient[] = []
-  const note = (text: string) => lines.push(`${timeText(clock.now())} ${text}`)
+  const note = (text: string) => lines.push(`${timeOf(clock.now())} ${text}`)
   const recipient = (groupKey: string, integration = webhookOf('team')): Recipient => ({
     integration,
     sendResolved: true,
@@ -187,7 +179,7 @@ test.each<[string, (bench: ReturnType<typeof setUp>) => unknown, ...string[]]>([
     ({ server }) => (server.rechecks.A = { verdict: 'suppressed' }),
     '10:10 TocsinDigest B',
   ],
-  ['waits until the server may send', ({ server }) => (server.startAt = time('10:12')), '10:12 TocsinDigest A B'],
+  ['waits until the server may send', ({ server }) => (server.startAt = at('10:12')), '10:12 TocsinDigest A B'],
   [
     'waits until the state of its alerts can be read',
     ({ server, waitUntil }) => Object.assign(server, { preparing: waitUntil('10:11') }),
@@ -210,7 +202,7 @@ test.each<[string, (bench: ReturnType<typeof setUp>) => unknown, ...string[]]>([
     'reports an alert as lost that has resolved, if the integration has no send_resolved',
     ({ team, alerts }) => {
       team.sendResolved = false
-      alerts.replace([ended('A', '10:03')])
+      alerts.replace([resolvedAlert('A', '10:03')])
     },
     '10:10 dropped (ended): -TocsinDigest -A',
     '10:10 TocsinDigest B',
@@ -219,7 +211,7 @@ test.each<[string, (bench: ReturnType<typeof setUp>) => unknown, ...string[]]>([
     'does not report it if a fallback has got it',
     async ({ team, alerts, log, standIns, recipient }) => {
       team.sendResolved = false
-      alerts.replace([ended('A', '10:03')])
+      alerts.replace([resolvedAlert('A', '10:03')])
       await log('at fallback', [a], { integration: webhookOf('backup') })
       standIns.push(recipient('at fallback', webhookOf('backup')))
     },
@@ -243,7 +235,7 @@ test('a digest whose integration is gone is given up after five minutes, and the
   const { queue, team, alerts, log, notificationLog, played } = setUp()
   await queue.add([heldEntry(a)])
   await log('group', [a], { hold })
-  alerts.replace([ended('A', '10:03')])
+  alerts.replace([resolvedAlert('A', '10:03')])
   team.sendResolved = undefined
   expect(await played()).toEqual(['10:15 dropped (unknown receiver): -TocsinDigest -A'])
   expect(notificationLog.last('group', webhookOf('team'))?.has('firing')).toBe(false)
@@ -291,7 +283,7 @@ test('the log learns at once that a digest has sent a held alert as resolved', a
   const { queue, alerts, log, notificationLog, until } = setUp()
   await queue.add([heldEntry(a)])
   await log('group', [a], { hold })
-  alerts.replace([ended('A', '10:03')])
+  alerts.replace([resolvedAlert('A', '10:03')])
   await until('10:10')
   expect(notificationLog.last('group', webhookOf('team'))?.statusOf(a.labels)).toBe('resolved')
 })

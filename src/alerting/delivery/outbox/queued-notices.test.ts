@@ -3,19 +3,17 @@ import {
   deliverySources,
   digestAt,
   digestOf,
-  ended,
-  fires,
   heldEntry,
-  namesOf,
   queueBench,
   webhookOf,
 } from '../../../../test/support/delivery-bench.ts'
+import { firingAlert, namesOf, resolvedAlert } from '../../../../test/support/named-alerts.ts'
 import { faultyStorage } from '../../../../test/support/storage/faulty-storage.ts'
 import type { OutboxEntry } from './outbox-entry.ts'
 import type { QueuedNotice } from './queued-notices.ts'
 
-const a = fires('A')
-const b = fires('B')
+const a = firingAlert('A')
+const b = firingAlert('B')
 const { groupKey } = digestAt('10:10')
 const entriesOf = (notice: QueuedNotice | undefined) => [...(notice?.entries.values() ?? [])].flat()
 const alertsOf = (notice: QueuedNotice | undefined) => namesOf(entriesOf(notice).map(({ alert }) => alert))
@@ -34,7 +32,7 @@ test.each([
   ['has one entry for each group that holds it', 'other', 'A -A'],
 ])('an alert %s', async (_, groupKey, expected) => {
   const { queue, changes } = await setUp(heldEntry(a))
-  await queue.add([heldEntry(ended('A', '10:00'), { groupKey })])
+  await queue.add([heldEntry(resolvedAlert('A', '10:00'), { groupKey })])
   expect(changes).toEqual([expected])
 })
 
@@ -48,7 +46,7 @@ test("removing one group's entry keeps the other's, and is reported once", async
 test('an entry that was replaced since it was read is not removed', async () => {
   const { queue, read } = await setUp(heldEntry(a))
   const outdated = read()
-  await queue.add([heldEntry(ended('A', '10:00'))])
+  await queue.add([heldEntry(resolvedAlert('A', '10:00'))])
   await queue.remove(outdated)
   expect(alertsOf(queue.get(groupKey))).toBe('-A')
 })
@@ -86,7 +84,7 @@ test('an entry that cannot be written is queued all the same, and the caller is 
 test('the digests of a receiver or an integration are sorted by their times', async () => {
   const { queue } = await setUp(
     heldEntry(b, { dueAt: '10:20' }),
-    heldEntry(fires('C'), { dueAt: '10:30', index: 1 }),
+    heldEntry(firingAlert('C'), { dueAt: '10:30', index: 1 }),
     heldEntry(a),
   )
   expect(queue.digestsOf({ receiver: 'team' }).map(alertsOf)).toEqual(['A', 'B', 'C'])
@@ -102,8 +100,8 @@ test.each([
 })
 
 test('a digest with 1000 alerts takes updates of these, and a further alert begins a second part', async () => {
-  const { queue } = await setUp(...Array.from({ length: 1000 }, (_, index) => heldEntry(fires(`A${index}`))))
-  await queue.add([heldEntry(b), heldEntry(ended('A0', '10:00'))])
+  const { queue } = await setUp(...Array.from({ length: 1000 }, (_, index) => heldEntry(firingAlert(`A${index}`))))
+  await queue.add([heldEntry(b), heldEntry(resolvedAlert('A0', '10:00'))])
   expect(Array.from(queue.all(), ({ entries }) => entries.size)).toEqual([1000, 1])
   expect(alertsOf(queue.get(`${groupKey}:2`))).toBe('B')
 })

@@ -1,12 +1,11 @@
 import { describe, expect, test, vi } from 'vitest'
 import { notificationWith, sampleAlert } from '../../../../test/support/delivery.ts'
+import { digestOf } from '../../../../test/support/delivery-bench.ts'
 import {
   type Answer,
-  at,
   db1,
   db1Resolved,
   db2,
-  digestOf,
   entryWith,
   flushOf,
   groupPath,
@@ -20,6 +19,7 @@ import { plainDelivery } from '../../../../test/support/plain-delivery.ts'
 import { takeReportedBugs } from '../../../../test/support/reported-bugs.ts'
 import { faultyStorage } from '../../../../test/support/storage/faulty-storage.ts'
 import { memoryStorage } from '../../../../test/support/storage/memory-storage.ts'
+import { at } from '../../../../test/support/times-of-day.ts'
 import type { SendResult } from '../../../integrations/contract.ts'
 import type { Integration } from '../../../integrations/integration.ts'
 import type { Alert } from '../../../model/alert.ts'
@@ -632,7 +632,7 @@ describe('the back-off', () => {
     void flush([db1, db2])
     await answer(failed)
     await clock.advance(0)
-    expect(attempts).toEqual(['0 db-1', '0 db-1, db-2'])
+    expect(attempts).toEqual(['0 db-1', '0 db-1 db-2'])
   })
 
   test('does not begin if the group has ended during the attempt', async () => {
@@ -680,7 +680,7 @@ test.each([
 ])('a digest that waits until the current state can be read %s', async (_, isDropped, expected) => {
   const { promise, resolve } = Promise.withResolvers<void>()
   const { loops, group, attempts } = setUpLoops([], { prepare: () => promise })
-  const delivered = loops.notify(digestOf([db1]), group)
+  const delivered = loops.notify(digestOf([db1], '11:00'), group)
   expect(attempts).toEqual([])
   if (isDropped) loops.drop(group)
   resolve()
@@ -691,7 +691,7 @@ test.each([
 test('a digest waits for a message with one of its alerts', async () => {
   const { loops, flush, attempts, answer } = setUpLoops(['hangs'])
   void flush([db1])
-  void loops.notify(digestOf([db1]), {})
+  void loops.notify(digestOf([db1], '11:00'), {})
   expect(attempts).toHaveLength(1)
   await answer(refused)
   expect(attempts).toHaveLength(2)

@@ -1,11 +1,11 @@
 import { describe, expect, test, vi } from 'vitest'
+import { digestOf } from '../../../../test/support/delivery-bench.ts'
 import {
   type Answer,
   accepted,
   db1,
   db1Resolved,
   db2,
-  digestOf,
   failed,
   fallbackPath,
   fingerprintsOf,
@@ -40,7 +40,7 @@ describe('a receiver with two integrations', () => {
     ['only at the integration that it was held for', hook, [0]],
     ['at both if it stands in as a fallback', { ...hook, receiver: 'first-line' }, [0, 1]],
   ])('gets a digest %s', (_, heldFor, expected) => {
-    const targets = setUp().loops.targetsOf({ ...digestOf([db1]), digestOf: heldFor }, undefined)
+    const targets = setUp().loops.targetsOf({ ...digestOf([db1], '11:00'), digestOf: heldFor }, undefined)
     expect(targets.map(({ integration }) => integration.index)).toEqual(expected)
   })
 })
@@ -65,8 +65,8 @@ test('the attempts on indirect paths are known while they are under way', async 
 })
 
 test.each([
-  ['a digest waits for a message with one of its alerts', digestOf([db2]), 1],
-  ['a digest does not wait for a message about others', digestOf([db1]), 2],
+  ['a digest waits for a message with one of its alerts', digestOf([db2], '11:00'), 1],
+  ['a digest does not wait for a message about others', digestOf([db1], '11:00'), 2],
   ['a group does not wait for another group with the same alerts', flushOf([db1, db2]), 2],
 ])('%s', async (_, notification, atOnce) => {
   const { loops, flushOther, attempts, answer } = setUpLoops(['hangs'])
@@ -87,7 +87,7 @@ test('a group waits for the remainder of its last mail', async () => {
   void flush([db1, db2])
   expect(attempts).toEqual(['0 db-1'])
   await answer(accepted)
-  expect(attempts).toEqual(['0 db-1', '0 db-1, db-2'])
+  expect(attempts).toEqual(['0 db-1', '0 db-1 db-2'])
 })
 
 describe('a reload', () => {
@@ -179,6 +179,6 @@ describe('the resend of a dead letter', () => {
     await clock.advance(0)
     await loops.redeliver(letter)
     await clock.advance(minute)
-    expect(attempts).toEqual(['0 db-1', '0 db-1 resolved'])
+    expect(attempts).toEqual(['0 db-1', '0 -db-1'])
   })
 })

@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest'
+import { digestOf } from '../../../../test/support/delivery-bench.ts'
 import {
-  at,
   db1,
   db1Resolved,
   db2,
   db2Resolved,
-  digestOf,
   entryWith,
   fingerprintsOf,
   flushOf,
   groupPath,
   hook,
   type Logged,
-  listOf,
   now,
   setUpLoops,
   stepPath,
 } from '../../../../test/support/delivery-examples.ts'
+import { namesOf } from '../../../../test/support/named-alerts.ts'
 import { plainDelivery } from '../../../../test/support/plain-delivery.ts'
+import { at } from '../../../../test/support/times-of-day.ts'
 import type { Alert } from '../../../model/alert.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { day, hour, minute, second } from '../../../model/time/instant.ts'
@@ -38,15 +38,15 @@ const escalating = { nextStep: { at: at('11:15'), after: 15 * minute } }
 
 test.each([
   ["a group's retry sends the state of its flush", flushOf([db1]), 'db-1'],
-  ['a digest sends the current state', digestOf([db1]), 'db-2'],
+  ['a digest sends the current state', digestOf([db1], '11:00'), 'db-2'],
 ])('%s', (_, notification, expected) => {
   const { outgoing } = setUp(notification, { refresh: () => flushOf([db2]) })
   outgoing.refresh()
-  expect(listOf(outgoing.notification.alerts)).toBe(expected)
+  expect(namesOf(outgoing.notification.alerts)).toBe(expected)
 })
 
 test.each([
-  ['a digest waits', digestOf([db1]), false, true],
+  ['a digest waits', digestOf([db1], '11:00'), false, true],
   ['a retry on a route that escalates waits', flushOf([db1], escalating), true, true],
   ['a first attempt there does not wait', flushOf([db1], escalating), false, false],
   ['a retry on another route does not wait', flushOf([db1]), true, false],
@@ -56,12 +56,12 @@ test.each([
 })
 
 test.each([
-  ['for a second is sent as it is', second, 'db-1, db-2'],
+  ['for a second is sent as it is', second, 'db-1 db-2'],
   ['for longer loses its silenced alerts', second + 1, 'db-2'],
 ])('a message that has queued %s', async (_, age, expected) => {
   const { outgoing } = setUp(flushOf([db1, db2], { now: now - age }), { withoutSuppressed: () => flushOf([db2]) })
   await outgoing.leaveQueue()
-  expect(listOf(outgoing.notification.alerts)).toBe(expected)
+  expect(namesOf(outgoing.notification.alerts)).toBe(expected)
 })
 
 test.each([
@@ -76,7 +76,7 @@ test.each([
 
 test.each([
   ["a step's message leaves it out", stepPath, 'db-2'],
-  ["the message to the route's receiver keeps it", groupPath, 'db-1, db-2'],
+  ["the message to the route's receiver keeps it", groupPath, 'db-1 db-2'],
 ])('if an alert was only held for a digest and is no longer due, %s', (_, path, expected) => {
   const held: DeliveryStatus = {
     state: 'held',
@@ -88,7 +88,7 @@ test.each([
   }
   const notification = flushOf([db1, db2], { path, notDue: fingerprintsOf(db1) })
   const { compare } = setUp(notification, { statusesOf: () => () => held }, [db1], { hold: {} })
-  expect(listOf(compare().update?.alerts ?? [])).toBe(expected)
+  expect(namesOf(compare().update?.alerts ?? [])).toBe(expected)
 })
 
 test('without send_resolved, the end of an alert that was sent is reported as not sent, and only once', () => {
@@ -96,7 +96,7 @@ test('without send_resolved, the end of an alert that was sent is reported as no
   const events = eventsOf('end not sent')
   compare(false)
   compare(false)
-  expect(events.map(({ alerts }) => listOf(alerts))).toEqual(['db-1 resolved'])
+  expect(events.map(({ alerts }) => namesOf(alerts))).toEqual(['-db-1'])
 })
 
 test.each([

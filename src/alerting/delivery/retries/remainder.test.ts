@@ -24,7 +24,7 @@ test('the remainder of a mail is sent although the log lists the mail, and leave
 test('it has the current state of its alerts, but none that has joined the group since', async () => {
   const { loops, attempts } = setUpLoops([], { refresh: () => flushOf([db1Resolved, db2]) })
   await loops.deliverRemainder(mail).result
-  expect(attempts).toEqual(['0 db-1 resolved'])
+  expect(attempts).toEqual(['0 -db-1'])
 })
 
 test('it gets one attempt, whose failure is left to the caller to report', async () => {

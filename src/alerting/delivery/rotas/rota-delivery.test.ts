@@ -1,16 +1,18 @@
 // `team` is a rota. `day` is on call from 08:00, and `night` from 10:05. `backup` is the fallback of `day`.
 
 import { expect, test } from 'vitest'
-import { chainBench, fires, time, webhookOf } from '../../../../test/support/delivery-bench.ts'
+import { chainBench, webhookOf } from '../../../../test/support/delivery-bench.ts'
+import { firingAlert } from '../../../../test/support/named-alerts.ts'
+import { at } from '../../../../test/support/times-of-day.ts'
 import { type DeliveryPath, directPath, toFallbackOf } from '../../../model/delivery-path.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { minute } from '../../../model/time/instant.ts'
 import { RotaDelivery } from './rota-delivery.ts'
 
-const a = fires('A')
+const a = firingAlert('A')
 const shifts = [
-  { receiver: 'day', insteadOf: undefined, startsAt: time('08:00'), endsAt: time('10:05') },
-  { receiver: 'night', insteadOf: undefined, startsAt: time('10:05'), endsAt: time('23:00') },
+  { receiver: 'day', insteadOf: undefined, startsAt: at('08:00'), endsAt: at('10:05') },
+  { receiver: 'night', insteadOf: undefined, startsAt: at('10:05'), endsAt: at('23:00') },
 ]
 const toDay = { ...directPath('group'), rota: { name: 'team', member: 'day' } }
 
@@ -33,7 +35,7 @@ test.each<[string, Partial<Notification>, string, string]>([
   ],
   [
     'after the handover, it has another key',
-    { now: time('10:05') },
+    { now: at('10:05') },
     'night',
     'group:{tocsin_member="night"}:{tocsin_rota="team"}',
   ],
@@ -94,7 +96,7 @@ test.each([
   flush()
   await until('10:01')
   const [own] = delivery.recipientsOf(notificationOf([a]), group)
-  expect(own?.activity?.nextAttempt).toBeGreaterThan(time('10:01'))
+  expect(own?.activity?.nextAttempt).toBeGreaterThan(at('10:01'))
 })
 
 test('a fallback that a reload has removed is still a destination, but no recipient', async () => {
@@ -113,8 +115,8 @@ test('a fallback that a reload has removed is still a destination, but no recipi
 })
 
 test.each<[string, string, DeliveryPath, number | undefined]>([
-  ['a rota is that of its member', 'team', directPath('group'), time('08:00')],
-  ['the member on call is the start of the shift', 'day', toDay, time('08:00')],
+  ['a rota is that of its member', 'team', directPath('group'), at('08:00')],
+  ['the member on call is the start of the shift', 'day', toDay, at('08:00')],
   ['a member who is off call is unknown', 'night', toDay, undefined],
   ['a fallback is unknown', 'day', toFallbackOf(toDay, 'night'), undefined],
   ['a plain receiver is unknown', 'backup', directPath('group'), undefined],

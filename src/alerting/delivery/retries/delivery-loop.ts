@@ -44,6 +44,7 @@ import type { DeliverySources } from '../delivery-sources.ts'
 import { Backoff } from './backoff.ts'
 import { DeliveryTurn } from './delivery-turn.ts'
 import type { Outgoing } from './outgoing.ts'
+import { planRetry } from './plan-retry.ts'
 import type { Sender } from './sender.ts'
 import type { Pause, QueueSlot } from './service-queue.ts'
 
@@ -374,7 +375,8 @@ export class DeliveryLoop {
     const { groupKey, alerts } = outgoing.notification
     const error = lastFailure?.error ?? `the service is paused after another attempt has failed: ${cause}`
     this.#lastError = error
-    this.#turn.fail(outgoing.key, Math.min(Math.max(0, until - clock.now()), maxPause))
+    const remainingPause = Math.max(0, until - clock.now())
+    this.#turn.fail(outgoing.key, Math.min(remainingPause, maxPause))
     if (lastFailure === undefined) {
       pending.lastFailure = { sent: false, retry: true, reason, error }
       outgoing.attempted(pending.lastFailure)
@@ -462,18 +464,16 @@ export class DeliveryLoop {
       this.#turn.fail(key, 0)
       return
     }
-    // The pause counts from the start of the attempt, as in Alertmanager. `took` is negative if the wall clock was set
-    // back during the attempt.
-    const took = this.#options.clock.now() - startedAt
-    const backoff = this.#backoff.next(turns.failures(key)) - Math.max(0, took)
-    // After a flush or a reload during the attempt, there is something new to try, so the loop does not wait.
-    const pause = isReplaced || sender.isClosing ? 0 : backoff
-    const asked = Math.min(failure.after ?? 0, maxPause)
-    const wait = asked > 0 ? Math.min(Math.max(pause, asked), maxPause) : Math.max(0, pause)
-    // The next flush ends the back-off, so the other instances must not count on a longer one.
-    const untilFlush = notification.now + notification.untilNextFlush - this.#options.clock.now()
-    this.#turn.fail(key, asked === 0 && untilFlush > 0 ? Math.min(wait, untilFlush) : wait)
-    await this.#backOff(wait, { isAsked: asked > 0 })
+    const now = this.#options.clock.now()
+    const { wait, announcedWait, isAsked } = planRetry({
+      backoff: this.#backoff.next(turns.failures(key)),
+      took: now - startedAt,
+      hasChanged: isReplaced || sender.isClosing,
+      retryAfter: failure.after ?? 0,
+      untilNextFlush: notification.now + notification.untilNextFlush - now,
+    })
+    this.#turn.fail(key, announcedWait)
+    await this.#backOff(wait, { isAsked })
   }
 
   /**

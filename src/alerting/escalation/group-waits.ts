@@ -13,7 +13,6 @@ import { type EscalationRecords, recordId } from './escalation-records.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import {
   brokenInvariant,
-  type EvaluationContext,
   type EvaluationPlan,
   type Finding,
   findingOf,
@@ -132,29 +131,32 @@ export class GroupWaits {
     const inhibited = new Set<Fingerprint>()
     const found = new Set<Finding>()
     let changesAt = Number.POSITIVE_INFINITY
-    const apply = (planned: PlannedAlert): void => {
-      const { alert, known, progress, isUnanswered } = planned
-      const { fingerprint } = alert.labels
-      // Compare with this instance's own progress. `known` may come from another instance at which the wait has
-      // already begun again.
-      const before = this.#progress.get(fingerprint) ?? known
-      this.#setProgress(fingerprint, progress, known)
-      if (isResolvedAt(alert, now)) return
-      const answerEndsAt = this.#sources.acknowledgements.endOf(fingerprint, now)
-      changesAt = Math.min(changesAt, alert.endsAt.at, answerEndsAt ?? changesAt)
-      const finding = findingOf(planned, { before, wasInhibited: this.#inhibited.has(fingerprint) })
-      found.add(finding)
-      if (finding === 'inhibited') inhibited.add(fingerprint)
-      if (isUnanswered) unanswered.set(fingerprint, alert)
-    }
     this.#wait = this.#wait === undefined ? this.#takeOverWait() : this.wait
-    const wait = yield* this.#planInSlices(context, flushed, apply)
+    const alerts = [...this.#group.alerts]
+    let plan: EvaluationPlan | undefined
+    // An empty group is planned too, because its wait changes.
+    for (let from = 0; plan === undefined || from < alerts.length; from += sliceSize) {
+      if (from > 0) yield
+      const observed = this.#observeSlice(alerts.slice(from, from + sliceSize), now, flushed)
+      plan = planEvaluation(this.wait, observed, context, plan)
+      const broken = brokenInvariant(plan)
+      if (broken !== undefined) this.#sources.bus.assert(false, broken)
+      for (const planned of plan.alerts) {
+        const finding = this.#applyPlan(planned, now)
+        if (finding === 'resolved') continue
+        const { alert, isUnanswered } = planned
+        found.add(finding)
+        if (finding === 'inhibited') inhibited.add(alert.labels.fingerprint)
+        if (isUnanswered) unanswered.set(alert.labels.fingerprint, alert)
+        changesAt = Math.min(changesAt, this.#nextExpiryOf(alert, now))
+      }
+    }
     this.#unanswered = unanswered
     this.#inhibited = inhibited
     // Forget the progress of alerts that have left the group, for example because of a reload.
     for (const fingerprint of this.#progress.keys())
       if (!this.#group.has(fingerprint)) this.#progress.delete(fingerprint)
-    this.#setWait(wait)
+    this.#setWait(plan.wait)
     return { hasNewWait: found.has('new wait'), hasEndedInhibition: found.has('inhibition ended'), changesAt }
   }
 
@@ -241,23 +243,22 @@ export class GroupWaits {
     return wait
   }
 
-  /** Calls `apply` for each alert of a slice before it yields. Returns the new wait of the group. */
-  *#planInSlices(
-    context: EvaluationContext,
-    flushed: Notification | undefined,
-    apply: (planned: PlannedAlert) => void,
-  ): Generator<void, GroupWait, void> {
-    const all = [...this.#group.alerts]
-    let plan: EvaluationPlan | undefined
-    for (let from = 0; plan === undefined || from < all.length; from += sliceSize) {
-      if (from > 0) yield
-      const observed = this.#observeSlice(all.slice(from, from + sliceSize), context.now, flushed)
-      plan = planEvaluation(this.wait, observed, context, plan)
-      const broken = brokenInvariant(plan)
-      if (broken !== undefined) this.#sources.bus.assert(false, broken)
-      plan.alerts.forEach(apply)
-    }
-    return plan.wait
+  /** Stores the new progress of an alert. Returns what has happened to the alert since the last evaluation. */
+  #applyPlan(planned: PlannedAlert, now: Instant): Finding | 'resolved' {
+    const { alert, known, progress } = planned
+    const { fingerprint } = alert.labels
+    // Compare with this instance's own progress. `known` may come from another instance at which the wait has
+    // already begun again.
+    const before = this.#progress.get(fingerprint) ?? known
+    this.#setProgress(fingerprint, progress, known)
+    if (isResolvedAt(alert, now)) return 'resolved'
+    return findingOf(planned, { before, wasInhibited: this.#inhibited.has(fingerprint) })
+  }
+
+  /** Returns when a firing alert times out or its acknowledgement expires, whichever comes first. */
+  #nextExpiryOf(alert: Alert, now: Instant): Instant {
+    const acknowledgedUntil = this.#sources.acknowledgements.endOf(alert.labels.fingerprint, now)
+    return Math.min(alert.endsAt.at, acknowledgedUntil ?? Number.POSITIVE_INFINITY)
   }
 
   #observeSlice(alerts: readonly Alert[], now: Instant, flushed: Notification | undefined): readonly ObservedAlert[] {

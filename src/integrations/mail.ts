@@ -66,7 +66,7 @@ export interface RefusedRecipient {
 
 /** The outcome of a submission. A mail counts as sent if the server has accepted it for at least one recipient. */
 export type MailResult =
-  | { readonly sent: true; readonly refusals?: readonly RefusedRecipient[] }
+  | { readonly sent: true; readonly refusedRecipients?: readonly RefusedRecipient[] }
   | {
       readonly sent: false
       /** Whether another attempt may succeed. */

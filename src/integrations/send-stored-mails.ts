@@ -83,5 +83,5 @@ async function submit(stored: StoredMail, { clock, mail }: Sources): Promise<rea
   const result = await withDeadline(clock, minute, 'timed out', (signal) =>
     mail.send({ from, to, data }, server, signal),
   )
-  return result.sent ? (result.refusals ?? []) : refuseAll(result.error, !result.retry)
+  return result.sent ? (result.refusedRecipients ?? []) : refuseAll(result.error, !result.retry)
 }

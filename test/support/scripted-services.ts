@@ -57,7 +57,7 @@ export async function withScriptedServices(config: { route: object; receivers: o
       mail: {
         async send(mail, server) {
           const result = (await script.mail?.(mail, server)) ?? { sent: true }
-          const refused = result.sent ? (result.refusals ?? []).map(({ recipient }) => recipient) : []
+          const refused = result.sent ? (result.refusedRecipients ?? []).map(({ recipient }) => recipient) : []
           const to = mail.to.filter((address) => !refused.includes(address))
           const [subject = ''] = /^Subject: .*/m.exec(Buffer.concat(mail.data).toString()) ?? []
           note(`${to}`, subject, result.sent)

@@ -6,7 +6,7 @@ import { hostname } from 'node:os'
 import { connectionRatePause } from '../../model/longest-waits.ts'
 import { markups } from '../../model/message/markup.ts'
 import type { Outline } from '../../model/message/outline.ts'
-import type { Deferral } from '../../model/notification.ts'
+import type { MailProgress } from '../../model/notification.ts'
 import { reportIfBug } from '../../platform/bug-reports.ts'
 import { abortReason } from '../../platform/network/abort-reason.ts'
 import type { WriteText } from '../../platform/template/execute.ts'
@@ -18,7 +18,7 @@ import {
   type RequestInput,
   type SendResult,
 } from '../contract.ts'
-import type { MailCredentials, MailServer, OutgoingMail, RefusedRecipient } from '../mail.ts'
+import type { MailCredentials, MailResult, MailServer, OutgoingMail, RefusedRecipient } from '../mail.ts'
 import { builtInList } from '../rendering/built-in-text.ts'
 import { fieldRenderer, repairing } from '../rendering/field-renderer.ts'
 import { reportLeftOut } from '../rendering/fit-outline.ts'
@@ -60,50 +60,73 @@ export const email = defineIntegration({
   send,
 })
 
-/**
- * Submits a mail. Each recipient that the server refuses while it accepts others is a problem of a sent notification.
- */
+/** Submits a mail to the recipients that do not have it yet. */
 async function send(attempt: Attempt<EmailConfig>, mail: OutgoingMail): Promise<SendResult> {
-  const { done = [], deferred = mail.to } = attempt.delivery.progress ?? {}
-  const to = mail.to.filter((recipient) => !done.includes(recipient))
-  // Entries are identified by their position. If no recipient is the same, a reload may have put another entry in this
-  // place.
-  const isSameEntry = to.length < mail.to.length || to.some((recipient) => deferred.includes(recipient))
-  if (done.length > 0 && (to.length === 0 || !isSameEntry))
-    throw new IntegrationError('to has changed before the recipients that were refused for now had the mail')
+  const to = remainingRecipients(mail.to, attempt.delivery.progress)
   const result = await attempt.submitMail({ ...mail, to }, serverWithTokens(attempt))
-  if (!result.sent) {
-    const { retry, error, refused } = result
-    if (refused === 'mail') return { sent: false, retry, error, reason: 'clientError' }
-    const pause = refused === 'connection rate' && { after: connectionRatePause }
-    return {
-      sent: false,
-      retry,
-      error,
-      reason: abortReason(attempt.signal),
-      ...(refused && { isClientRefused: true }),
-      ...pause,
-    }
-  }
-  const { refusals } = result
-  if (refusals === undefined) return { sent: true }
-  const problems = refusals.map(({ isPermanent, error }) => ({
-    reason: isPermanent ? ('clientError' as const) : ('other' as const),
-    error,
-  }))
-  const deferral = deferralOf(
-    mail,
-    refusals.filter(({ isPermanent }) => !isPermanent),
-  )
-  const refusal = refusals.flatMap(({ isPermanent, error }) => (isPermanent ? error : [])).join('; ')
-  return { sent: true, problems, ...(deferral && { deferral }), ...(refusal && { refusal }) }
+  if (!result.sent) return failureOf(result, attempt.signal)
+  return result.refusedRecipients === undefined ? { sent: true } : partlySent(mail.to, result.refusedRecipients)
 }
 
-function deferralOf({ to }: OutgoingMail, temporary: readonly RefusedRecipient[]): Deferral | undefined {
-  if (temporary.length === 0) return undefined
-  const deferred = temporary.map(({ recipient }) => recipient)
-  const done = to.filter((address) => !deferred.includes(address))
-  return { progress: { done, deferred }, error: temporary.map(({ error }) => error).join('; ') }
+/**
+ * Returns the recipients for this attempt. Throws an IntegrationError if the attempt is meant to complete an earlier
+ * mail, but a reload has changed `to` so that it cannot.
+ * @param progress present if an earlier attempt has reached only some recipients
+ */
+function remainingRecipients(all: readonly string[], progress: MailProgress | undefined): readonly string[] {
+  if (progress === undefined || progress.done.length === 0) return all
+  const remaining = all.filter((recipient) => !progress.done.includes(recipient))
+  // Entries are identified by their position. If no recipient is the same, a reload may have put another entry in this
+  // place.
+  const isSameEntry = all.some(
+    (recipient) => progress.done.includes(recipient) || progress.deferred.includes(recipient),
+  )
+  if (remaining.length === 0 || !isSameEntry)
+    throw new IntegrationError('to has changed before the recipients that were refused for now had the mail')
+  return remaining
+}
+
+/** Returns the result for a mail that has reached no recipient. */
+function failureOf(result: MailResult & { readonly sent: false }, signal: AbortSignal): SendResult {
+  const { retry, error } = result
+  const failure = { sent: false, retry, error, reason: abortReason(signal) } as const
+  switch (result.refused) {
+    case undefined:
+      return failure
+    case 'mail':
+      return { ...failure, reason: 'clientError' }
+    case 'login':
+    case 'login for now':
+      return { ...failure, isClientRefused: true }
+    case 'connection rate':
+      return { ...failure, isClientRefused: true, after: connectionRatePause }
+    default:
+      return result.refused satisfies never
+  }
+}
+
+/**
+ * Returns the result for a mail that the server has accepted for only some recipients. Those with a temporary error
+ * (4xx) are retried, and those with a permanent error (5xx) get a dead letter.
+ */
+function partlySent(all: readonly string[], failed: readonly RefusedRecipient[]): SendResult {
+  const temporary = failed.filter(({ isPermanent }) => !isPermanent)
+  const permanent = failed.filter(({ isPermanent }) => isPermanent)
+  return {
+    sent: true,
+    problems: failed.map(({ isPermanent, error }) => ({ reason: isPermanent ? 'clientError' : 'other', error })),
+    ...(temporary.length > 0 && { deferral: { progress: progressOf(all, temporary), error: errorsOf(temporary) } }),
+    ...(permanent.length > 0 && { refusal: errorsOf(permanent) }),
+  }
+}
+
+function progressOf(all: readonly string[], toRetry: readonly RefusedRecipient[]): MailProgress {
+  const deferred = toRetry.map(({ recipient }) => recipient)
+  return { done: all.filter((recipient) => !deferred.includes(recipient)), deferred }
+}
+
+function errorsOf(recipients: readonly RefusedRecipient[]): string {
+  return recipients.map(({ error }) => error).join('; ')
 }
 
 function serverWithTokens(input: MailServerInput<EmailConfig>): MailServer {

@@ -108,7 +108,7 @@ export class SmtpTransport implements MailTransport {
       if (refusals.length === 0) return { sent: true }
       return {
         sent: true,
-        refusals: refusals.map((refusal) => ({ ...refusal, error: `${address}: ${refusal.error}` })),
+        refusedRecipients: refusals.map((refusal) => ({ ...refusal, error: `${address}: ${refusal.error}` })),
       }
     } catch (error) {
       const refused = error instanceof SessionError ? error.refused : undefined

@@ -17,7 +17,7 @@ async function greylisting(options?: object, route?: object) {
     const error = `RCPT for b@x was refused: ${state.reply}`
     const isPermanent = state.reply.startsWith('5')
     if (to.length === 1) return { sent: false, retry: !isPermanent, error }
-    return { sent: true, refusals: [{ recipient: 'b@x', isPermanent, error }] }
+    return { sent: true, refusedRecipients: [{ recipient: 'b@x', isPermanent, error }] }
   }
   const server = await withScriptedServices(configWith(options, route), { mail })
   await server.fire('AlertA')
@@ -63,12 +63,16 @@ test('is retried once a minute', async () => {
 })
 
 test('a recipient that is refused permanently has a dead letter, and the explanation says so, also after a restart', async () => {
-  const refusals = [{ recipient: 'b@x', isPermanent: true, error: 'RCPT for b@x was refused: 552 mailbox full' }]
-  await using server = await withScriptedServices(configWith(), { mail: () => ({ sent: true, refusals }) })
+  const refusedRecipients = [
+    { recipient: 'b@x', isPermanent: true, error: 'RCPT for b@x was refused: 552 mailbox full' },
+  ]
+  await using server = await withScriptedServices(configWith(), { mail: () => ({ sent: true, refusedRecipients }) })
   await server.fire('AlertA')
   await server.until(10)
   await server.restart()
-  expect(await server.call('GET', '/api/tocsin/v1/dead-letters')).toMatchObject([{ error: refusals[0]?.error }])
+  expect(await server.call('GET', '/api/tocsin/v1/dead-letters')).toMatchObject([
+    { error: refusedRecipients[0]?.error },
+  ])
   const { outcomes } = await server.call('GET', '/api/tocsin/v1/explain?labels=alertname="AlertA"')
   expect(outcomes[0].text).toMatch(/partly notified at .*b@x was refused: 552/)
 })

@@ -40,6 +40,6 @@ function defaultCell(flag: Flag<unknown>): string {
   return flag.default === undefined || flag.default === '' ? '' : `\`${flag.default}\``
 }
 
-function helpCell({ help }: Flag<unknown>): string {
+function helpCell({ help = '' }: Flag<unknown>): string {
   return help.replace(/ \(Tocsin only\)$/, ' *Tocsin only.*').replace(/ (?:Repeatable|May be repeated)\./, '')
 }

@@ -31,9 +31,8 @@ export const sharedFlags = {
   'version-check': toggle({
     default: 'true',
     noEffect: 'commands work with any version that supports API v2',
-    help: 'Warn if the server has another version.',
   }),
-  verbose: toggle({ short: 'v', noEffect: 'there are no debug messages', help: 'Show debug messages.' }),
+  verbose: toggle({ short: 'v', noEffect: 'there are no debug messages' }),
   version: toggle({ help: 'Show the version.' }),
 }
 

@@ -154,27 +154,19 @@ export const serverFlags = {
     placeholder: 'ADDRESS',
     help: 'Internal IP address, subnet or host name that receiver tests may connect to. Repeatable. (Tocsin only)',
   }),
+  // Only Debian's build of Alertmanager has this flag.
   'web.ui-path': text({
     default: '',
     hidden: true,
     noEffect: 'the web page is built in',
-    help: "Path to the static UI directory, in Debian's build of Alertmanager.",
   }),
   ...connectFlags,
-  'auto-gomemlimit': toggle({
-    noEffect: 'Tocsin does not run on Go',
-    help: "Set Go's memory limit from that of the container, in Alertmanager 0.35.",
-  }),
-  'auto-gomemlimit.refresh-interval': duration({
-    default: '0s',
-    noEffect: 'Tocsin does not run on Go',
-    help: "How often Go's memory limit is set again, in Alertmanager 0.35.",
-  }),
+  'auto-gomemlimit': toggle({ noEffect: 'Tocsin does not run on Go' }),
+  'auto-gomemlimit.refresh-interval': duration({ default: '0s', noEffect: 'Tocsin does not run on Go' }),
   'auto-gomemlimit.ratio': number({
     default: '0.9',
     whole: false,
     noEffect: 'Tocsin does not run on Go; to limit its memory, set NODE_OPTIONS=--max-old-space-size',
-    help: "Ratio of Go's memory limit to the available memory, in Alertmanager.",
   }),
   'cluster.listen-address': text({
     default: '0.0.0.0:9094',

@@ -5,10 +5,14 @@
 import { nearestName } from '../../model/nearest-name.ts'
 import { type Token, tokenize } from './tokenize.ts'
 
+/** What a flag does. For a flag that is accepted only for compatibility, why it has no effect. */
+export type FlagPurpose =
+  | { readonly help: string; readonly noEffect?: never }
+  | { readonly help?: never; readonly noEffect: string }
+
 /** A flag of the command line: how its value is parsed, and what --help and the reference documentation show. */
-export interface Flag<T> {
+export type Flag<T> = FlagPurpose & {
   readonly kind: 'switch' | 'text' | 'number' | 'duration' | 'bytes' | 'choice'
-  readonly help: string
   /** The text that is parsed if the flag is absent. Without a default, `read` receives an empty list. */
   readonly default?: string
   /** The text that --help shows as the value of a flag without a default, such as `URL`. */
@@ -21,8 +25,6 @@ export interface Flag<T> {
   readonly isOverridable?: boolean
   /** True if the flag is accepted, but not shown by --help. */
   readonly hidden?: boolean
-  /** The reason why the flag has no effect. Set only for flags that are accepted for compatibility. */
-  readonly noEffect?: string
   /** Parses the texts that were given for this flag. Throws a CommandLineError whose message does not name the flag. */
   read(texts: readonly string[]): T
 }

@@ -1,14 +1,12 @@
 // Functions that create the flags of a flag table. Each function is for one kind of value.
 
 import { type Duration, day, hour, millisecond, minute, second } from '../../model/time/instant.ts'
-import { CommandLineError, type Flag } from './command-line.ts'
+import { CommandLineError, type Flag, type FlagPurpose } from './command-line.ts'
 
-interface Common {
-  readonly help: string
+type Common = FlagPurpose & {
   readonly short?: string
   readonly aliases?: readonly string[]
   readonly hidden?: boolean
-  readonly noEffect?: string
 }
 
 type WithDefault = Common & { readonly default?: string; readonly placeholder?: string }

@@ -13,9 +13,7 @@ const maxLeftWidth = 30
 export function describeFlags(flags: FlagTable): string {
   const rows = Object.entries(flags)
     .filter(([, flag]) => flag.hidden !== true)
-    .map(
-      ([name, flag]) => [describeFlag(name, flag), flag.noEffect ? `No effect: ${flag.noEffect}.` : flag.help] as const,
-    )
+    .map(([name, flag]) => [describeFlag(name, flag), flag.help ?? `No effect: ${flag.noEffect}.`] as const)
   return twoColumns(rows)
 }
 

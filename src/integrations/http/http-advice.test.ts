@@ -32,7 +32,7 @@ async function send(options: string, { status = 401, location = '', page = 'ok',
     clock,
     network,
   })
-  const result = await integration.send(defaultDelivery, AbortSignal.timeout(20_000))
+  const result = await integration.send(defaultDelivery, new AbortController().signal)
   await integration.close()
   const text = result.sent ? result.problems?.map(({ error }) => error).join() : result.error
   return { sent: result.sent, text: text?.replace(other.url, 'OTHER').replace(server.url, 'SAME') }

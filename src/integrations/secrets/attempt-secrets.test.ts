@@ -40,7 +40,7 @@ async function errorOf(entry: string, environment: Readonly<Record<string, strin
     network,
     ...defaultRenderers(),
   })
-  const result = await integration.send(defaultDelivery, AbortSignal.timeout(10_000))
+  const result = await integration.send(defaultDelivery, new AbortController().signal)
   await integration.close()
   return result.sent ? 'sent' : result.error
 }

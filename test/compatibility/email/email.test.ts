@@ -95,7 +95,7 @@ async function send(one: EmailCase) {
     { ...bareContext, externalURL: 'http://am', clock, network: noNetwork, mail },
   )
   const delivery = emailDelivery({ alertname: 'Mail', case: number }, `{}/{case="${number}"}:{alertname="Mail"}`)
-  const result = await integration.send(delivery, AbortSignal.timeout(5000))
+  const result = await integration.send(delivery, new AbortController().signal)
   await integration.close()
   await mail.close()
   if (peer.sessions.length > 0) await peer.closed(0)

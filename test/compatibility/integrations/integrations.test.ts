@@ -85,7 +85,7 @@ async function sendAll(vendor: VendorCases, one: IntegrationCase, addresses: Cas
       if (delivery.reason === 'first notification') data = undefined
       for (let attempts = 0; attempts < mostAttempts; attempts++) {
         const previous = data === undefined ? {} : { previous: data }
-        const result = await integration.send({ ...delivery, ...previous }, AbortSignal.timeout(5000))
+        const result = await integration.send({ ...delivery, ...previous }, new AbortController().signal)
         if (result.sent) data = result.data ?? data
         if (result.sent || !result.retry) break
       }

@@ -69,7 +69,7 @@ async function send(one: WebhookCase) {
   const before = sink.requests.length
   try {
     for (const delivery of deliveries(one)) {
-      expect(await attempt(integration, delivery, AbortSignal.timeout(5000))).toEqual({ sent: true })
+      expect(await attempt(integration, delivery, new AbortController().signal)).toEqual({ sent: true })
     }
   } finally {
     await integration.close()

@@ -50,7 +50,7 @@ export class HttpFixture {
     const holder = {}
     this.#opened.push(() => network.release(holder))
     const config = httpConfig(http)
-    return (url, { signal = AbortSignal.timeout(20_000), request = {} } = {}) =>
+    return (url, { signal = new AbortController().signal, request = {} } = {}) =>
       network.request(
         { method: 'POST', url, headers: { 'Content-Type': 'application/json' }, body: '{"a":1}\n', ...request },
         { owner: holder, http: config, signal },

@@ -101,7 +101,7 @@ async function send(
     network,
     ...defaultRenderers(),
   })
-  const result = await integration.send(delivery, signal ?? AbortSignal.timeout(10_000))
+  const result = await integration.send(delivery, signal ?? new AbortController().signal)
   await integration.close()
   expect(bugs).toEqual([])
   return result

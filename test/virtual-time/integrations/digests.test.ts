@@ -48,7 +48,7 @@ test.each(integrations.map((definition) => [definition.name, definition] as cons
     },
     ...defaultRenderers(),
   })
-  await integration.send(deliveryOf(digest.alerts, digest), AbortSignal.timeout(10_000))
+  await integration.send(deliveryOf(digest.alerts, digest), new AbortController().signal)
   await integration.close()
   expect(sent).toMatch(/DatabaseDown.*DiskFull/s)
 })

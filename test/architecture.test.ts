@@ -116,7 +116,7 @@ describe('imports have no cycle', () => {
     { name: 'two that import each other', imports: { a: ['b'], b: ['a'] }, cycles: ['a ↔ b'] },
     { name: 'a longer way round', imports: { a: ['b', 'd'], b: ['c'], c: ['a'], d: [] }, cycles: ['a ↔ b ↔ c'] },
     { name: 'two cycles', imports: { a: ['b'], b: ['a', 'c'], c: ['d'], d: ['c'] }, cycles: ['a ↔ b', 'c ↔ d'] },
-    { name: 'two ways to one file are none', imports: { a: ['b', 'c'], b: ['d'], c: ['d'], d: [] }, cycles: [] },
+    { name: 'no cycle in two ways to one file', imports: { a: ['b', 'c'], b: ['d'], c: ['d'], d: [] }, cycles: [] },
   ])('finds $name', ({ imports, cycles }) => {
     expect(importCycles(new Map(Object.entries(imports)))).toEqual(cycles)
   })

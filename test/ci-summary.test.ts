@@ -46,13 +46,13 @@ test.each([
   expect([result.code, result.stdout.trimEnd().split('\n').at(-1)]).toEqual([code, lastLine])
 })
 
-test('it has the time of each part, and of each file in all parts', async () => {
+test('the summary has the time of each part, and of each file in all parts', async () => {
   const { stdout } = await summaryOf('test/a.test.ts', ['skipped', 'passed'])
   expect(stdout).toContain('Parts, 2:20 in all:\n   1:10  part0, from 0:00\n   1:10  part1, from 1:10\n')
   expect(stdout).toContain('Slowest files:\n   1:02  test/a.test.ts\n')
 })
 
-test('it names a test that the real Vitest has retried, and the error of one that has failed', async () => {
+test('the summary names a test that the real Vitest has retried, and the error of one that has failed', async () => {
   await using scratch = await scratchDirectory()
   await scratch.write(
     'a.test.mjs',

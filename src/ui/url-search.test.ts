@@ -23,7 +23,7 @@ test.each([
   [{ filter: ['{ü="100 % & more",q="\\"?#"}'], receiver: ['team\\.a'], open: ['a,b'] }],
   [{ filter: ['{a="\ud83d\ude00"}'] }],
   [{ group: [''] }],
-])('what it writes, it reads: %j', (params) => {
+])('a formatted query string is parsed back to the same parameters: %j', (params) => {
   expect(Object.entries(parseUrlSearch(formatUrlSearch(params)))).toEqual(Object.entries(params))
 })
 

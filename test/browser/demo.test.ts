@@ -36,7 +36,7 @@ async function startDemo(folder: string, hasPrometheus: boolean): Promise<ChildP
 const guide = await readFile(join(import.meta.dirname, '../../docs/guides/getting-started.md'), 'utf8')
 const suggestedAlert = `${/an email about `(\w+)`/.exec(guide)?.[1]}`
 
-test('it passes the checks of the demo with Docker, and escalates as the guide says', {
+test('the demo passes the same checks as the demo with Docker, and escalates as the guide says', {
   timeout: 400_000,
 }, async () => {
   await using scratch = await scratchDirectory()
@@ -100,7 +100,7 @@ test.each([true, false])(
   },
 )
 
-test('stopped during its start, it leaves nothing behind', async () => {
+test('a demo that is stopped during its start leaves nothing behind', async () => {
   await using scratch = await scratchDirectory()
   const demo = await startDemo(scratch.path, false)
   await demo.printed(/playing/)

@@ -134,7 +134,7 @@ test('a damaged file on a full disk: recovered rows are there, and are written w
   expect(await comments(await start())).toEqual(['one', 'three', 'two'])
 })
 
-test('a read-only disk: it starts with the state on it, and writes as soon as it can', async () => {
+test('the server starts with the state on a read-only disk, and writes as soon as it can', async () => {
   const first = await start()
   await fire(first, 'Before')
   await silence(first, 'before')

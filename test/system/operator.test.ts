@@ -37,7 +37,7 @@ test("the values for the chart leave the user's files and arguments alone", () =
   expect(Object.keys(values.alertmanagerSpec)).toEqual(['image', 'version', 'resources', 'storage'])
 })
 
-test('it starts without an overlay in the Secret, and takes one that is added later', async () => {
+test('the server starts without an overlay in the Secret, and takes one that is added later', async () => {
   await using pod = await scratchDirectory()
   for (const name of ['config', 'config_out']) mkdirSync(join(pod.path, name))
   const config = 'route: { receiver: a }\nreceivers: [{ name: a }, { name: b }]\n'

@@ -62,7 +62,7 @@ describe('an alert that had ended when it arrived', () => {
   test.each([
     ['its end stays the same, because it is resolved', -minute, -2 * minute],
     ['its end is always the current time', 0, 0],
-  ])('does not if %s', async (_, firstEnd, secondEnd) => {
+  ])('does not show that the clocks differ if %s', async (_, firstEnd, secondEnd) => {
     const { clock, store, alert, ended } = setUp()
     await store.put([alert({ n: '1' }, { start: -60 * minute, end: firstEnd })])
     await clock.advance(minute)

@@ -32,8 +32,8 @@ function build(receiversWithIncidents: readonly string[], externalURL = () => 'h
 
 test.each([
   ['a receiver that no route uses is not built', [], ['a']],
-  ['one with an open incident is, and so is its fallback', ['former'], ['a', 'former', 'backup']],
-  ['one that the configuration no longer has cannot be', ['deleted'], ['a']],
+  ['an unused receiver with an open incident is built, and so is its fallback', ['former'], ['a', 'former', 'backup']],
+  ['a deleted receiver is not built, even with an open incident', ['deleted'], ['a']],
 ])('%s', (_, withIncidents, names) => {
   expect([...build(withIncidents).receivers.keys()]).toEqual(names)
 })

@@ -81,7 +81,7 @@ test('after a rollback, an alert that has fired again while its route was gone i
 
 test.each([
   ['an alert that has fired throughout a restart is not sent again', 'A', 0],
-  ['one that had ended unannounced before the start is sent when it fires again', '', 1],
+  ['an alert that had ended unannounced before a restart is sent when it fires again', '', 1],
 ])('%s', async (_, stored, messages) => {
   const bench = new FlushBench()
   const entry = { groupKey: '{}:{}', integration: { receiver: 'a', name: 'webhook', index: 0 }, at: noon - hour }
@@ -129,7 +129,7 @@ test('the next flush of a group moves with the wall clock', async () => {
 
 test.each([
   ['escalations that no group needs are collected', undefined, 1],
-  ['not while the instance catches up with its cluster', new Promise<void>(() => {}), 0],
+  ['escalations are not collected while the instance catches up with its cluster', new Promise<void>(() => {}), 0],
 ])('%s', async (_, settling, calls) => {
   const { coordinator } = await FlushBench.start({}, { turns: { ...soleTurns, settling: () => settling } })
   const gc = vi.spyOn(coordinator.escalator, 'gc')

@@ -21,7 +21,7 @@ test('a waiting message is rechecked only once the instance has caught up with i
   expect(prepared).toHaveBeenCalled()
 })
 
-test('it also waits for the result of a slow silence', async () => {
+test('the recheck of a message waits for the result of a slow silence', async () => {
   const bench = await FlushBench.start()
   const { currentState } = bench.coordinator.deliveries
   await bench.silence(slowPattern)

@@ -55,8 +55,8 @@ function setUp(answers: readonly Answer[] = [], policies: readonly DeliveryPolic
 
 test.each([
   ['a fallback stays in use', fallbackPath, false, ['team']],
-  ["a route's own receiver does not", groupPath, false, []],
-  ["a route's own receiver does if a rota may have replaced it", groupPath, true, ['team']],
+  ["a route's own receiver does not stay in use", groupPath, false, []],
+  ["a route's own receiver stays in use if a rota may have replaced it", groupPath, true, ['team']],
 ])('with an open incident, %s', async (_, path, hasRotas, expected) => {
   const { chain, notificationLog } = setUp()
   await notificationLog.importEntries([entryWith([db1], { groupKey: keyOf(path) })])

@@ -140,7 +140,11 @@ test.each<[string, Scene, DeliveryStatus]>([
     { log: [heldEntry(db1, { hold: { sentAt: at('10:00'), isDropped: true } })] },
     named,
   ],
-  ['lacks the time of that message otherwise', { log: [heldEntry(db1, afterMessage)] }, { ...named, at: undefined }],
+  [
+    'has its earlier message, but no time, if the digest has not dropped the repeats',
+    { log: [heldEntry(db1, afterMessage)] },
+    { ...named, at: undefined },
+  ],
 ])('after a held notification, an alert that is not queued %s', expectStatus)
 
 describe('a fallback', () => {

@@ -71,7 +71,7 @@ describe("a group's notification", () => {
 test.each<[string, Alert, CurrentState, string]>([
   ['keeps an alert that still fires', db1, currentStateOf([db1]), 'db-1 db-2'],
   ['reports an alert that has resolved', db1, currentStateOf([db1Resolved]), '-db-1 db-2'],
-  ['drops it if it was held for a step', db1ForStep, currentStateOf([db1Resolved]), 'db-2'],
+  ['drops a resolved alert that was held for a step', db1ForStep, currentStateOf([db1Resolved]), 'db-2'],
   ['drops a resolution if the alert fires again', db1Resolved, currentStateOf([db1]), 'db-2'],
   ['drops a silenced alert', db1, db1Silenced, 'db-2'],
   ['drops an alert that goes to another receiver', db1, db1Rerouted, 'db-2'],

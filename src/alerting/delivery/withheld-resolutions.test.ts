@@ -47,7 +47,7 @@ test.each<[string, Alert[], string]>([
 
 test.each([
   ['of the group marks the entries of all its paths', groupPath, ['db-1', 'db-1', 'db-1']],
-  ['of a step marks only those of the step', stepPath, ['', 'db-1', '']],
+  ['of a step marks only the entries of the step', stepPath, ['', 'db-1', '']],
 ])('a flush %s', async (_, path, expected) => {
   const paths = [groupPath, stepPath, fallbackPath]
   const scene = await setUp(paths.map((each) => entryWith([db1], { groupKey: keyOf(each) })))
@@ -61,8 +61,14 @@ const imported = { ...own, firing: [db1, db2].map(({ labels }) => importedIdenti
 test.each<[string, LogEntry, Alert[], boolean, string]>([
   ['marks nothing if all alerts are still there', own, [db1, db2], true, ''],
   ['marks an alert that is gone', own, [db2], true, 'db-1'],
-  ['does not without send_resolved, where it may have resolved as usual', own, [db2], false, ''],
-  ['does so without send_resolved if all are gone', own, [], false, 'db-1 db-2'],
+  [
+    'without send_resolved does not mark an alert that is gone, as it may have resolved as usual',
+    own,
+    [db2],
+    false,
+    '',
+  ],
+  ['without send_resolved marks the alerts if all are gone', own, [], false, 'db-1 db-2'],
   ['marks nothing in the entry of another server, whose alerts may still arrive', imported, [], true, ''],
 ])('a start %s', async (_, entry, present, sendResolved, expected) => {
   const scene = await setUp([entry], sendResolved)

@@ -18,7 +18,7 @@ test.each<[string, { readonly to?: string; readonly requested?: string[] }, [at:
     ['a step is followed by the next later one, not by one with the same time', { to: 'lead' }, ['10:30', 20]],
     ['nothing follows the last step', { to: 'boss' }, undefined],
     ['a step that someone has asked for is overdue', { to: 'boss', requested: ['boss'] }, ['10:00', 30]],
-    ['so is a step before the requested one', { to: 'lead', requested: ['boss'] }, ['10:00', 10]],
+    ['a step before the requested one is overdue', { to: 'lead', requested: ['boss'] }, ['10:00', 10]],
     ['a request for an earlier step does not hurry a later one', { to: 'boss', requested: ['lead'] }, undefined],
     ["a request does not hurry the route's receiver", { requested: ['lead'] }, ['10:10', 10]],
   ],

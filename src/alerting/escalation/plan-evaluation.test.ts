@@ -40,25 +40,25 @@ test('an acknowledgement that ran out earlier dates the notification to its end,
 
 test.each([
   ['no wait begins before the first flush', waitOf(), [observed(undefined)], waitOf()],
-  ['the first flush begins it', waitOf(), [observed(undefined, { flushedAt: at(20) })], waitOf(20)],
-  ['it goes on with another alert', waitOf(1), [observed(progressOf(15))], waitOf(1)],
-  ['a suppression pauses it', waitOf(1), [observed(progressOf(1), { isSuppressed: true })], waitOf(1, 20)],
+  ['the first flush begins the wait', waitOf(), [observed(undefined, { flushedAt: at(20) })], waitOf(20)],
+  ["the group's wait goes on with another alert", waitOf(1), [observed(progressOf(15))], waitOf(1)],
+  ['a suppression pauses the wait', waitOf(1), [observed(progressOf(1), { isSuppressed: true })], waitOf(1, 20)],
   [
-    'a resolution pauses it from its time',
+    "a resolution pauses the wait from the alert's end",
     waitOf(1),
     [observed(progressOf(1), { alert: { ...alert, endsAt: timestampOf(at(18)) } })],
     waitOf(1, 18),
   ],
-  ['a short gap is left out of it', waitOf(1, 17), [observed(progressOf(1, 17))], waitOf(4)],
-  ['a long gap begins it again', waitOf(1, 15), [observed(progressOf(1, 15))], waitOf(20)],
-  ['an answer stops it', waitOf(1), [observed(progressOf(1), acknowledged)], waitOf()],
+  ['a short gap is left out of the wait', waitOf(1, 17), [observed(progressOf(1, 17))], waitOf(4)],
+  ['a long gap restarts the wait', waitOf(1, 15), [observed(progressOf(1, 15))], waitOf(20)],
+  ['an answer stops the wait', waitOf(1), [observed(progressOf(1), acknowledged)], waitOf()],
   [
     'an answer leaves the wait of another alert',
     waitOf(1),
     [observed(progressOf(1), acknowledged), observed(progressOf(12))],
     waitOf(12),
   ],
-  ['the end of an answer begins it again', waitOf(), [observed({ ...progressOf(), ...acknowledged })], waitOf(20)],
+  ['the end of an answer restarts the wait', waitOf(), [observed({ ...progressOf(), ...acknowledged })], waitOf(20)],
 ])('%s', (_, before, alerts, expected) => {
   const wait = { ...noWait, ...before }
   const plan = planEvaluation(wait, alerts, context)

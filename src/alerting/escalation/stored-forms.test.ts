@@ -15,7 +15,7 @@ test.each<[string, (json: unknown) => unknown, object, unknown[]]>([
     ['text', { ...progress, createdAt: 'now' }, { ...progress, renotify: {} }, { ...progress, reached: [{}] }],
   ],
   ['wait', decodeGroupWait, wait, [null, { ...wait, changedAt: 'now' }]],
-])('%s', (_, decode, valid, invalid) => {
+])('a stored %s record is decoded only if it has the right form', (_, decode, valid, invalid) => {
   expect(decode(valid)).toMatchObject(valid)
   expect(invalid.map(decode)).toEqual(invalid.map(() => undefined))
 })

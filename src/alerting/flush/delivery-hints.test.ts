@@ -34,7 +34,11 @@ function toStep(bench: FlushBench): Notification {
 test.each<[string, ConfigParts, Partial<Notification>]>([
   ['a plain route has no hints', {}, {}],
   ['a shift tells when it began', shift, { renotify: { at: at('11:00'), reason: 'shift began' } }],
-  ['a plain time interval does not', activeFromEleven({ times: [{ start_time: '11:00', end_time: '19:00' }] }), {}],
+  [
+    'a plain time interval gives no hints',
+    activeFromEleven({ times: [{ start_time: '11:00', end_time: '19:00' }] }),
+    {},
+  ],
   ['a rota tells when its member came on call', rota, { renotify: { at: noon, reason: 'shift began' } }],
 ])('%s', async (_, parts, hints) => {
   const bench = await FlushBench.start(parts)

@@ -15,14 +15,22 @@ const { route: root } = configOf({ route: { notify_resolved_when_muted: true } }
 
 test.each<[string, Record<string, Duplicate>, boolean]>([
   ['a muted group leaves its resolutions to the active duplicate', { own: {}, other: { isActive: true } }, true],
-  ['a group without a duplicate sends them itself', { own: {} }, false],
-  ['so does an active one, even after another', { other: { isActive: true }, own: { isActive: true } }, false],
-  ['of two muted groups, the first sends them', { own: {}, other: {} }, false],
-  ['the second of them does not', { other: {}, own: {} }, true],
-  ['unless the first lacks the option', { other: { notifyResolvedWhenMuted: false }, own: {} }, false],
+  ['a group without a duplicate sends its resolutions itself', { own: {} }, false],
+  [
+    'an active group sends its resolutions itself, even after an active duplicate',
+    { other: { isActive: true }, own: { isActive: true } },
+    false,
+  ],
+  ['of two muted groups, the first sends the resolutions', { own: {}, other: {} }, false],
+  ['of two muted groups, the second leaves its resolutions to the first', { other: {}, own: {} }, true],
+  [
+    'of two muted groups, the second sends the resolutions if the first lacks notify_resolved_when_muted',
+    { other: { notifyResolvedWhenMuted: false }, own: {} },
+    false,
+  ],
   ['a route to another receiver is no duplicate', { own: {}, other: { isActive: true, receiver: 'b' } }, false],
   [
-    'a duplicate that lacks one of the alerts cannot send them',
+    'a duplicate that lacks one of the alerts cannot send the resolutions',
     { own: {}, other: { isActive: true, has: '-A' } },
     false,
   ],

@@ -30,8 +30,8 @@ async function firingSince(time: string, parts: ConfigParts): Promise<FlushBench
 
 test.each<[string, ConfigParts, string, string]>([
   ['the next member of a rota is notified at the handover', rota, '50m', '1h'],
-  ['so is the next member of a rota that is a step', rotaAsStep, '50m', '1h'],
-  ['so is a route whose shift begins', shift, '50m', '1h'],
+  ['the next member of a rota that is a step is notified at the handover', rotaAsStep, '50m', '1h'],
+  ['a route is notified as soon as its shift begins', shift, '50m', '1h'],
   ['a route with a plain time interval waits for its regular flush', plainInterval, '50m', '1h30s'],
   ['a new group keeps its group_wait', rota, '59m50s', '1h20s'],
 ])('%s', async (_, parts, firesAt, sentAt) => {
@@ -56,7 +56,7 @@ test('an override is a handover', async () => {
 
 test.each<[string, ConfigParts, string, number]>([
   ["a start makes up for a rota's handover during the downtime", rota, '1h10s', 3],
-  ['it does so for a shift too', shift, '1h10s', 3],
+  ['a start makes up for a shift that began during the downtime', shift, '1h10s', 3],
   ['a start without a missed handover flushes nothing', rota, '59m', 2],
 ])('%s', async (_, parts, startsAt, flushes) => {
   const bench = await firingSince('50m', parts)

@@ -26,10 +26,22 @@ function neededAt({ notificationLog, context, clock }: FlushBench, now = clock.n
 
 test.each<[string, ConfigParts, string[]]>([
   ['an entry that repeats renew may expire', {}, []],
-  ['one whose repeat comes after the retention is kept', yearly, ['a']],
-  ['so is one that a link reads', { receivers: [{ ...webhook('a'), acknowledge_links: true }] }, ['a']],
-  ['so is one for a resolution under a silence', { route: { notify_resolved_when_muted: true } }, ['a']],
-  ['so is that of a step', { route: { escalate: [{ after: '1m', receiver: 'b' }] }, receivers: [webhook('b')] }, ['b']],
+  ['an entry whose repeat comes after the retention is kept', yearly, ['a']],
+  [
+    'an entry that an acknowledge link reads is kept',
+    { receivers: [{ ...webhook('a'), acknowledge_links: true }] },
+    ['a'],
+  ],
+  [
+    'the entry of a route with notify_resolved_when_muted is kept',
+    { route: { notify_resolved_when_muted: true } },
+    ['a'],
+  ],
+  [
+    'the entry of a step is kept',
+    { route: { escalate: [{ after: '1m', receiver: 'b' }] }, receivers: [webhook('b')] },
+    ['b'],
+  ],
 ])('%s', async (_, parts, receivers) => {
   expect(neededAt(await notified(parts))).toEqual(receivers)
 })

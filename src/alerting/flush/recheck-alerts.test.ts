@@ -29,17 +29,27 @@ const twoRoutes = {
 
 test.each<[string, Since, Partial<RecheckScope>, string]>([
   ['an alert that still fires passes', {}, {}, 'A passes'],
-  ['one that has resolved passes as resolved', { post: '-A' }, {}, '-A passes'],
-  ['a silenced one is suppressed', { isSilenced: true }, {}, 'A suppressed'],
-  ['one without a route to the receiver is rerouted', {}, { receiver: 'former' }, 'A rerouted, lacks a route'],
-  ['its resolution is sent nevertheless', { post: '-A' }, { receiver: 'former' }, '-A passes'],
-  ['unless it is silenced', { post: '-A', isSilenced: true }, { receiver: 'former' }, '-A suppressed'],
+  ['an alert that has resolved passes as resolved', { post: '-A' }, {}, '-A passes'],
+  ['a silenced alert is suppressed', { isSilenced: true }, {}, 'A suppressed'],
+  ['an alert without a route to the receiver is rerouted', {}, { receiver: 'former' }, 'A rerouted, lacks a route'],
+  ['a resolution passes even without a route to the receiver', { post: '-A' }, { receiver: 'former' }, '-A passes'],
+  [
+    'a silenced resolution without a route to the receiver is suppressed',
+    { post: '-A', isSilenced: true },
+    { receiver: 'former' },
+    '-A suppressed',
+  ],
   ['an alert passes if any of its routes lets it', { parts: twoRoutes }, {}, 'A passes'],
-  ["only its group's route counts", { parts: twoRoutes }, { groupKey: '{}/{alertname="A"}:{}' }, 'A suppressed'],
-  ['all routes count once that group is gone', { parts: twoRoutes }, { groupKey: '{}:{}' }, 'A passes'],
-  ['an alert that has not reached a step is not for it', { parts: lead, until: '5m' }, toLead, 'A rerouted'],
-  ['one that has reached it is', { parts: lead, until: '11m' }, toLead, 'A passes'],
-  ['so is a resolution', { parts: lead, post: '-A' }, toLead, '-A passes'],
+  [
+    "only the route of an alert's group counts while that group exists",
+    { parts: twoRoutes },
+    { groupKey: '{}/{alertname="A"}:{}' },
+    'A suppressed',
+  ],
+  ['all routes of an alert count once its group is gone', { parts: twoRoutes }, { groupKey: '{}:{}' }, 'A passes'],
+  ['an alert that has not reached a step is rerouted at that step', { parts: lead, until: '5m' }, toLead, 'A rerouted'],
+  ['an alert that has reached a step passes at that step', { parts: lead, until: '11m' }, toLead, 'A passes'],
+  ['a resolution passes at a step', { parts: lead, post: '-A' }, toLead, '-A passes'],
 ])('%s', async (_, { parts, post = '', isSilenced, until = '0s' }, scope, expected) => {
   const bench = await FlushBench.start(parts)
   await bench.post('A')
@@ -93,12 +103,20 @@ const path = directPath('{}:{}')
 
 test.each<[string, Partial<Notification>, string]>([
   ['a waiting message finds the alerts that its group has now', {}, 'A B'],
-  ['so does one for a step', { receiver: 'lead', path: { ...path, step: { from: 'a', id: 'lead' } } }, 'A B'],
-  ['so does one for a fallback', { receiver: 'b', path: { ...path, fallbacks: [{ failed: 'a' }] } }, 'A B'],
-  ['a group with another receiver is not its group', { receiver: 'former' }, ''],
-  ['nor is one with another key', { path: directPath('{}:{team="db"}') }, ''],
+  [
+    'a waiting message for a step finds the alerts that its group has now',
+    { receiver: 'lead', path: { ...path, step: { from: 'a', id: 'lead' } } },
+    'A B',
+  ],
+  [
+    'a waiting message for a fallback finds the alerts that its group has now',
+    { receiver: 'b', path: { ...path, fallbacks: [{ failed: 'a' }] } },
+    'A B',
+  ],
+  ['a waiting message finds no alerts in a group with another receiver', { receiver: 'former' }, ''],
+  ['a waiting message finds no alerts in a group with another key', { path: directPath('{}:{team="db"}') }, ''],
   ['a digest has no group', { path: { ...path, kind: 'digest' } }, ''],
-  ['nor has a message without alerts', { alerts: [] }, ''],
+  ['a message without alerts has no group', { alerts: [] }, ''],
 ])('%s', async (_, fields, names) => {
   const bench = await FlushBench.start()
   await bench.post('A')

@@ -21,13 +21,37 @@ const beingSent = { responseTime: 2 * minute }
 
 test.each<[string, Parameters<typeof notified>[0], [silenced: string, posted: string], string | undefined, boolean]>([
   ['the flush goes on without the suppressed alerts', {}, ['A', ''], 'B', true],
-  ['it ends if all are suppressed', {}, ['A|B', ''], undefined, true],
+  ['the flush ends if all alerts are suppressed', {}, ['A|B', ''], undefined, true],
   ['a suppressed resolution is dropped', {}, ['A|B', '-A -B'], undefined, true],
-  ['with notify_resolved_when_muted, it is sent', withOption, ['A|B', '-A -B'], '-A -B', true],
-  ['not for an alert that the receiver never got', withOption, ['C', '-C'], 'A B', true],
-  ['the group keeps it while another suppressed alert fires', withOption, ['A|B', '-A'], undefined, false],
-  ['the group keeps it while its alert is being sent as firing', beingSent, ['A', '-A'], 'B', false],
-  ['also if all alerts are suppressed', beingSent, ['A|B', '-A'], undefined, false],
+  ['with notify_resolved_when_muted, a suppressed resolution is sent', withOption, ['A|B', '-A -B'], '-A -B', true],
+  [
+    'notify_resolved_when_muted sends no resolution of an alert that the receiver never got',
+    withOption,
+    ['C', '-C'],
+    'A B',
+    true,
+  ],
+  [
+    'with notify_resolved_when_muted, the group keeps a resolution while another suppressed alert fires',
+    withOption,
+    ['A|B', '-A'],
+    undefined,
+    false,
+  ],
+  [
+    'the group keeps a suppressed resolution while its alert is being sent as firing',
+    beingSent,
+    ['A', '-A'],
+    'B',
+    false,
+  ],
+  [
+    'a fully suppressed group keeps a resolution while its alert is being sent as firing',
+    beingSent,
+    ['A|B', '-A'],
+    undefined,
+    false,
+  ],
 ])('%s', async (_, setting, [silenced, posted], names, isDelivered) => {
   const bench = await notified(setting)
   await bench.silence(silenced)

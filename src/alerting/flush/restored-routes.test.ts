@@ -29,16 +29,16 @@ test.each<[string, YamlObject[], YamlObject, boolean]>([
   ['a route that has notified before is restored when it comes back', [], db, true],
   ['a route that has never notified is just new', [], { matchers: ['team="web"'] }, false],
   ['a route that stays is not restored, whatever its timings', [db], { ...db, group_wait: '1m' }, false],
-  ['its receiver can be restored', [{ ...db, receiver: 'b' }], db, true],
-  ['so can its group_by', [{ ...db, group_by: ['job'] }], db, true],
-  ['so can a grouping by all labels', [db], { ...db, group_by: ['...'] }, true],
+  ['a route is restored when its receiver comes back', [{ ...db, receiver: 'b' }], db, true],
+  ['a route is restored when its group_by comes back', [{ ...db, group_by: ['job'] }], db, true],
+  ['a route is restored when its grouping by all labels comes back', [db], { ...db, group_by: ['...'] }, true],
   ['the order in group_by does not count', [{ ...db, group_by: ['x', 'y'] }], { ...db, group_by: ['y', 'x'] }, false],
 ])('%s', async (_, before, after, isRestored) => {
   const { times } = await reloaded(before, after)
   expect(times()).toEqual(isRestored ? [noon] : [])
 })
 
-test('the time is forgotten once the log can have no entry from before it', async () => {
+test('the time of a restoration is forgotten once the log can have no entry from before it', async () => {
   const { clock, times } = await reloaded([], db)
   await clock.advance(day + 1)
   expect(times()).toEqual([])

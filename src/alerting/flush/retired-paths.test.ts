@@ -64,7 +64,7 @@ test.each<[string, string, Steps, string[]]>([
     ['a paged', 'a paged', 'a closed', 'a closed'],
   ],
   [
-    'it does so for a receiver that is no member, also long after its last repeat',
+    'a route that adopts a rota closes the incident of a non-member, even long after its last repeat',
     team({ receiver: 'team', repeat_interval: '20m' }),
     { '0s': fire('A'), '10m': reload(team({ repeat_interval: '20m' })), '55m': restart(), '1h40m': end('A') },
     ['team paged', 'a paged', 'b paged', 'a closed', 'b closed', 'team closed'],
@@ -76,7 +76,7 @@ test.each<[string, string, Steps, string[]]>([
     ['a paged', 'a paged', 'a closed', 'a closed'],
   ],
   [
-    'a rota that is renamed at a restart does so too',
+    'a rota that is renamed at a restart closes the incident under its former name',
     team(),
     { '0s': fire('A'), '10m': end('A'), '10m5s': restart(team({}, { rota: 'first' })) },
     ['a paged', 'a closed'],
@@ -94,7 +94,7 @@ test.each<[string, string, Steps, string[]]>([
     ['chat paged', 'a paged', 'b paged', 'a closed', 'b closed', 'chat closed'],
   ],
   [
-    'so have those of a rota that is a fallback',
+    'the members of a rota that is a fallback have incidents of their own',
     team({ receiver: 'chat' }),
     { '0s': receiver('/chat', { answers: 503 }), '40m': fire('A'), '1h20m': end('A') },
     ['a paged', 'b paged', 'a closed', 'b closed'],
@@ -198,7 +198,11 @@ test('the resolution of a former member is pending until it is sent', async () =
 
 test.each([
   ["the time intervals of a route mute its former member's resolution", 'primary', []],
-  ['those of a route that a reload has put in its place do not', 'c', ['1h5m a all alerts resolved: -A']],
+  [
+    "the time intervals of a route that has replaced a rota's route do not mute a former member's resolution",
+    'c',
+    ['1h5m a all alerts resolved: -A'],
+  ],
 ])('%s', async (_, receiverAfterReload, lines) => {
   const mutedFromOne = (receiver: string) => ({
     ...rota,

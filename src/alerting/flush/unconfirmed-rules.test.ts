@@ -12,10 +12,10 @@ const isIn = (names: string) => (alert: Alert) => names.includes(alert.labels.ge
 
 test.each<[string, string, { readonly waiting: string; readonly suppressed?: string }, boolean]>([
   ['a resolution waits for the alerts that may still arrive', '-A', { waiting: 'A' }, true],
-  ['one that does not wait is sent', '-A', { waiting: '' }, false],
+  ['a resolution that waits for no alerts is sent', '-A', { waiting: '' }, false],
   ['a firing alert keeps the incident open, so the resolution is sent', '-A B', { waiting: 'A' }, false],
-  ['a firing alert that waits itself does not', '-A B', { waiting: 'A B' }, true],
-  ['nor does a suppressed one', '-A B', { waiting: 'A', suppressed: 'B' }, true],
+  ['a resolution is postponed if the only firing alert is waiting too', '-A B', { waiting: 'A B' }, true],
+  ['a resolution is postponed if the only firing alert is suppressed', '-A B', { waiting: 'A', suppressed: 'B' }, true],
   ['one waiting resolution holds back the others', '-A -B', { waiting: 'A' }, true],
   ['a firing alert that waits holds back no resolution', '-A B', { waiting: 'B' }, false],
 ])('%s', (_, names, { waiting, suppressed = '' }, isPostponed) => {
@@ -47,7 +47,13 @@ function afterReboot(names: string, extended: string) {
 test.each<[string, string, { readonly extended: string; readonly waiting: string }, string[], boolean]>([
   ['an alert that was not resent is neither due nor repeated', 'A', { extended: 'A', waiting: 'A' }, ['A'], true],
   ['one resent alert confirms the notification', 'A B', { extended: 'A', waiting: 'A' }, ['A'], false],
-  ['a resolved alert does not, and is always due', 'A -B', { extended: 'A', waiting: 'A B' }, ['A'], true],
+  [
+    'a resolved alert does not confirm the notification, and is always due',
+    'A -B',
+    { extended: 'A', waiting: 'A B' },
+    ['A'],
+    true,
+  ],
   ['an extended alert that does not wait is due, but not repeated', 'A', { extended: 'A', waiting: '' }, [], true],
   ['an alert that waits for its inhibitor is confirmed', 'A', { extended: '', waiting: 'A' }, ['A'], false],
   ['without a downtime, all alerts are due and confirmed', 'A -B', { extended: '', waiting: '' }, [], false],

@@ -15,8 +15,14 @@ const template = '{{ len .Alerts }} for {{ .Receiver }}'
 test.each<[string, string, Partial<CoordinatorOptions>, number, string]>([
   ['a plain label of a route stays as it is', 'plain', withWorker, 200_000, 'plain'],
   ["a template is rendered with the group's alerts", template, withWorker, 10, '2 for a'],
-  ['for large alerts, a worker thread does that', template, withWorker, 200_000, 'from the worker'],
-  ['without worker threads, the main thread does', template, {}, 200_000, '2 for a'],
+  ["a worker thread renders a route's label for large alerts", template, withWorker, 200_000, 'from the worker'],
+  [
+    "without worker threads, the main thread renders a route's label for large alerts",
+    template,
+    {},
+    200_000,
+    '2 for a',
+  ],
 ])('%s', async (_, summary, options, size, expected) => {
   const bench = await FlushBench.start({ route: { labels: { summary } } }, options)
   await bench.post('A B', { annotations: LabelSet.fromRecord({ description: 'x'.repeat(size) }) })

@@ -145,7 +145,7 @@ const cases: readonly {
   },
 ]
 
-test.each(cases)('$name', ({ rules, sources, target, by }) => {
+test.each(cases)('which alert inhibits the target: $name', ({ rules, sources, target, by }) => {
   const inhibitor = new Inhibitor(rules)
   for (const source of sources) inhibitor.alertChanged(source, now)
   const expected = by === undefined ? [] : [by.labels.fingerprint]

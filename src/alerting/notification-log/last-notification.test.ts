@@ -25,9 +25,9 @@ const lastWith = (fields: Partial<LoggedFields>) =>
 
 test.each([
   ['its own entry', { firing: listed }, 'firing'],
-  ["one with Alertmanager's hashes", { resolved: [importedIdentity(labels)] }, 'resolved'],
-  ['that of a digest', { groupKey: 'notice:{digest=""}', firing: [portableIdentity(labels)] }, 'firing'],
-  ['one without it', { firing: ['other'] }, undefined],
+  ["an entry with Alertmanager's hashes", { resolved: [importedIdentity(labels)] }, 'resolved'],
+  ['the entry of a digest', { groupKey: 'notice:{digest=""}', firing: [portableIdentity(labels)] }, 'firing'],
+  ['an entry that lacks it', { firing: ['other'] }, undefined],
 ])('the status of an alert in %s', (_, fields, expected) => {
   expect(lastWith(fields).statusOf(labels)).toBe(expected)
 })
@@ -59,8 +59,8 @@ test.each([
 })
 
 test.each([
-  ['has sent it as it was held', { firing: listed, ...held() }, true, 'firing', undefined],
-  ['has sent it as resolved', { firing: listed, ...held() }, true, 'resolved', { firing: [], resolved: listed }],
+  ['has sent an alert as it was held', { firing: listed, ...held() }, true, 'firing', undefined],
+  ['has sent an alert as resolved', { firing: listed, ...held() }, true, 'resolved', { firing: [], resolved: listed }],
   ['has dropped a new alert', { firing: listed, ...held({ sentAt: undefined }) }, false, 'nothing', { firing: [] }],
   [
     'has dropped a repeat',

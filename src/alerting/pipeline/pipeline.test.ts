@@ -66,7 +66,7 @@ test('in a preview, silences and time intervals end, but inhibitions last', () =
 
 test.each([
   ['between flushes, a silenced resolution may not be sent', false, 'A'],
-  ['with notify_resolved_when_muted, it may', true, 'A -Silenced'],
+  ['with notify_resolved_when_muted, a silenced resolution may be sent between flushes', true, 'A -Silenced'],
 ])('%s', (_, notifyResolvedWhenMuted, names) => {
   const { pipeline, events } = openPipeline()
   expect(namesOf(pipeline.unsuppressed(flushOf('A -Silenced', { notifyResolvedWhenMuted })))).toBe(names)

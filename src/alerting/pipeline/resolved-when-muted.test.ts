@@ -9,11 +9,21 @@ type Flush = { readonly all: string; readonly passed: string; readonly unknown?:
 
 test.each<[string, Flush, string, boolean]>([
   ['a suppressed alert that has resolved is sent', { all: '-A', passed: '' }, '-A', false],
-  ['one that fires is not, and nothing waits', { all: 'A', passed: '' }, '', false],
+  ['a suppressed alert that fires is not sent, and nothing waits', { all: 'A', passed: '' }, '', false],
   ['a resolution waits while another suppressed alert fires', { all: '-A B', passed: '' }, '', true],
-  ['it is sent once that has resolved too', { all: '-A -B', passed: '' }, '-A -B', false],
-  ['it joins a message that is sent anyway, in its place', { all: '-A B C', passed: 'C' }, '-A C', false],
-  ['it does not wait for an alert that was never sent', { all: '-A B', passed: '', unknown: 'B' }, '-A', false],
+  ['the resolutions are sent once all suppressed alerts have resolved', { all: '-A -B', passed: '' }, '-A -B', false],
+  [
+    'a suppressed resolution joins a message that is sent anyway, in the order of the alerts',
+    { all: '-A B C', passed: 'C' },
+    '-A C',
+    false,
+  ],
+  [
+    'a resolution does not wait for a suppressed alert that was never sent',
+    { all: '-A B', passed: '', unknown: 'B' },
+    '-A',
+    false,
+  ],
   ['an alert that was never sent needs no resolution', { all: '-A B', passed: 'B', unknown: 'A' }, 'B', false],
 ])('%s', (_, { all, passed, unknown = '' }, sent, isPostponed) => {
   const alerts = alertsOf(all)

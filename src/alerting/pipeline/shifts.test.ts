@@ -22,20 +22,25 @@ const mutedIn = (...names: string[]): TimedRoute => ({ activeTimeIntervals: [], 
 
 test.each([
   ['a route that is active in a recurrence is a shift', activeIn('mondays', '6-10'), true],
-  ['so is one that a recurrence mutes', mutedIn('6-10'), true],
-  ["one with only Alertmanager's time intervals is not", activeIn('mondays'), false],
-  ['nor is one without time intervals', activeIn(), false],
+  ['a route that a recurrence mutes is a shift', mutedIn('6-10'), true],
+  ["a route with only Alertmanager's time intervals is not a shift", activeIn('mondays'), false],
+  ['a route without time intervals is not a shift', activeIn(), false],
 ])('%s', (_, route, expected) => {
   expect(isShift(route, timeIntervals)).toBe(expected)
 })
 
 test.each<[string, TimedRoute, string, string | undefined]>([
   ['a shift begins with its interval', activeIn('6-10'), '07:00', '06:00'],
-  ['it has begun in that very moment', activeIn('6-10'), '06:00', '06:00'],
+  ['a shift has begun at the very moment when its interval starts', activeIn('6-10'), '06:00', '06:00'],
   ['a muted route begins when the interval ends', mutedIn('6-10'), '11:00', '10:00'],
   ['intervals that follow each other are one shift', activeIn('6-10', '10-14'), '11:00', '06:00'],
   ['of two shifts, the later one counts', activeIn('6-10', '12-16'), '13:00', '12:00'],
-  ['a start that is as old as the period does not', activeIn('6-10', '10-14'), '14:00', undefined],
+  [
+    'the start of a shift does not count if it is as old as the searched period',
+    activeIn('6-10', '10-14'),
+    '14:00',
+    undefined,
+  ],
 ])('%s', (_, route, now, start) => {
   expect(startOfShift(route, timeIntervals, { now: at(now), within: 8 * hour })).toBe(start && at(start))
 })

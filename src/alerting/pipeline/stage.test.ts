@@ -11,7 +11,7 @@ const mutes = (...by: string[]) => notificationStage('muted', () => by)
 test.each<[string, Stage, string, Record<string, string[]>]>([
   ['a stage for alerts stops those with a cause', inhibits('A'), 'B', { A: ['source'] }],
   ['a stage for notifications stops all alerts', mutes('night'), '', { A: ['night'], B: ['night'] }],
-  ['without a cause, it stops none', mutes(), 'A B', {}],
+  ['a stage for notifications stops no alert without a cause', mutes(), 'A B', {}],
 ])('%s', (_, stage, names, causes) => {
   const { passed, stopped } = stage.decide(notification)
   expect(namesOf(passed)).toBe(names)

@@ -60,11 +60,19 @@ const days = new Map(
 
 test.each<[string, { readonly mute?: string[]; readonly active?: string[] }, string[]]>([
   ['nothing mutes a route without time intervals', {}, []],
-  ['the mute intervals that contain the time do', { mute: ['monday', 'saturday', 'weekend'] }, ['saturday', 'weekend']],
-  ['one active interval that contains it is enough', { active: ['monday', 'weekend'] }, []],
-  ['otherwise, all active intervals are named', { active: ['monday', 'never'] }, ['monday', 'never']],
+  [
+    'the mute intervals that contain the time mute a route',
+    { mute: ['monday', 'saturday', 'weekend'] },
+    ['saturday', 'weekend'],
+  ],
+  ['a route is not muted if one of its active intervals contains the time', { active: ['monday', 'weekend'] }, []],
+  ['all active intervals are named if none contains the time', { active: ['monday', 'never'] }, ['monday', 'never']],
   ['a mute interval beats an active one', { active: ['weekend'], mute: ['saturday'] }, ['saturday']],
-  ['both kinds are named together', { active: ['monday'], mute: ['saturday'] }, ['monday', 'saturday']],
+  [
+    'mute intervals and active intervals are named together',
+    { active: ['monday'], mute: ['saturday'] },
+    ['monday', 'saturday'],
+  ],
 ])('%s', (_name, { mute = [], active = [] }, names) => {
   const route = { muteTimeIntervals: mute, activeTimeIntervals: active }
   expect(mutedByTimes(route, days, Date.parse(saturday))).toEqual(names)

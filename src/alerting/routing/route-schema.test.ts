@@ -27,7 +27,7 @@ test.each([
     '{routes: [{receiver: a}, {}]}',
     { routes: [expect.objectContaining({ receiver: 'a' }), expect.objectContaining({ receiver: '' })] },
   ],
-])('%s', (source, expected) => {
+])('the route %s is decoded', (source, expected) => {
   const { route, problems } = decode(source)
   expect(problems).toEqual([])
   expect(route).toMatchObject(expected)
@@ -38,7 +38,7 @@ test('matchers, match and match_re are combined and sorted, with anchored expres
   expect(route.matchers.map(String)).toEqual(['a=~"^(?:x|y)$"', 'b=~"c"', 'm="n"', 'z="y"'])
 })
 
-test('labels', () => {
+test("the values of a route's labels are decoded as strings", () => {
   expect(decode('{labels: {b: 2, a: x}}').route.labels.toJSON()).toEqual({ a: 'x', b: '2' })
 })
 

@@ -49,7 +49,7 @@ test.each<[Record<string, string>, string[]]>([
       '11: never no match (team="web")',
     ],
   ],
-])('%j', (labels, expected) => {
+])('the trace of %j through the routes', (labels, expected) => {
   expect(describe(traceRoutes(tree, LabelSet.fromRecord(labels)))).toEqual(expected)
 })
 

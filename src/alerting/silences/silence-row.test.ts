@@ -59,6 +59,6 @@ test.each([
     'an unknown operator for receivers',
     { extension: { alternatives: [], receivers: [[{ type: '==' }]], unknown: '' } },
   ],
-])('is refused with %s', (_, change) => {
+])('a stored silence with %s is refused', (_, change) => {
   expect(decodeSilence({ ...stored(), ...change })).toBeUndefined()
 })

@@ -234,7 +234,7 @@ test.each<[what: string, events: readonly TocsinEvent[], lines: readonly string[
     ],
     { level: 'debug' },
   ],
-])('%s', (_, events, lines, settings) => {
+])('the log lines for %s', (_, events, lines, settings) => {
   expect(linesOf(events, settings)).toEqual(lines)
 })
 

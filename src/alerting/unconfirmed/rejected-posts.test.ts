@@ -25,7 +25,7 @@ test.each<[string, Post, string | undefined]>([
 
 test.each<[string, string, Post, string | undefined]>([
   ['is not extended if its Prometheus got through after the resend was due', '03:02:30', {}, undefined],
-  ['is extended if its Prometheus got through only before that', '03:01', {}, '03:06'],
+  ['is extended if its Prometheus got through only before the resend was due', '03:01', {}, '03:06'],
   ['is extended if only another Prometheus got through', '03:02:30', { from: 'other-prometheus' }, '03:06'],
 ])('an alert %s', (_, time, post, expected) => {
   const posts = rejecting('03:03')

@@ -51,7 +51,7 @@ test('the end of an old alert waits for the round that begins with the first old
   expect(waitOf(0)).toBe(0)
 })
 
-test('it does not wait if it can close no incident of unknown alerts', () => {
+test('the end of an old alert does not wait if it can close no incident of unknown alerts', () => {
   expect(setUp(false).waitOf(0)).toBe(0)
 })
 

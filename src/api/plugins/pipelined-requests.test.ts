@@ -53,7 +53,7 @@ test('pipelined requests are handled one after another, and the server reads no 
   expect(peer.begun.map(({ path }) => path)).toEqual([...paths, '/last'])
 })
 
-test('those of a client that has gone are dropped', async () => {
+test('the pipelined requests of a client that has gone are dropped', async () => {
   await using peer = await setUp()
   peer.socket.write(get('/1') + get('/2'))
   await peer.hasBegun(1)

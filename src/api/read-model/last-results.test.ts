@@ -90,7 +90,7 @@ test('the oldest results are dropped', () => {
   ])
 })
 
-test('after its disposal it does not listen to the bus', () => {
+test('no result is recorded after disposal', () => {
   const { results, sent } = setUp()
   results[Symbol.dispose]()
   sent()

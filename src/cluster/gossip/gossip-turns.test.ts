@@ -83,7 +83,7 @@ test('the work is distributed', async () => {
   for (const name of names) expect(counts[name]).toBeGreaterThan(10)
 })
 
-test('the others wait for as long as an attempt takes, and end when it is in the log', async () => {
+test("members wait for as long as another member's attempt takes, and end when it is in the log", async () => {
   const { clock, order, take, of } = await setUp(names)
   for (const name of names) take(name)
   of(first).begin('key')

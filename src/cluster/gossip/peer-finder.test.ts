@@ -62,7 +62,7 @@ test.each<[string, string[], Record<string, string>, number]>([
   ['one of three is down', [self, b, c, self6, b6, c6], { [b]: b }, 1],
   ['one is down, and the other answers twice', [b, c, b6, c6], { [b]: b, [b6]: b }, 1],
   ['one of two with IPv4 only is down', [b, c], { [b]: b }, 1],
-])('%s', async (_, addresses, answers, missing) => {
+])('the count of missing peers: %s', async (_, addresses, answers, missing) => {
   const { finder, warnings } = await join(addresses, answers)
   expect([finder.missing, finder.lost, warnings.length]).toEqual([missing, missing, missing])
 })

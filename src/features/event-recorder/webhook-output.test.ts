@@ -60,7 +60,7 @@ test('each event is posted alone', async () => {
   expect(failures).toEqual([])
 })
 
-test('its name has no secrets', () => {
+test('the name of a webhook output has no secrets', () => {
   expect(open().output.name).toBe('webhook:https://events.example')
 })
 

@@ -91,7 +91,7 @@ test.each([
   ['slack', '', 'ok', true],
   ['opsgenie', 'api_key: hush-1', '{}', true],
   ['jira', 'project: P, issue_type: Bug, http_config: {authorization: {credentials: hush-1}}', '{}', false],
-])('%s reports the redirect, too', async (vendor, options, page, sent) => {
+])('%s reports a redirect of its api_url', async (vendor, options, page, sent) => {
   expect(await send(options, { status: 301, location: 'OTHER/', page, vendor })).toEqual({
     sent,
     text: expect.stringContaining(moved(301, 'OTHER', 'api_url')),

@@ -19,6 +19,6 @@ test.each<[string, one: Delivery, other: Delivery, isSame: boolean]>([
   ['a repeated notification', first, repeated, false],
   ['the next repeated notification', repeated, { ...first, lastNotified: 2000 }, false],
   ['a time that another instance has rounded', repeated, { ...first, lastNotified: 1000.0001 }, true],
-])('%s', (_, one, other, isSame) => {
+])('whether the idempotency key stays the same for %s', (_, one, other, isSame) => {
   expect(idempotencyKey(one) === idempotencyKey(other)).toBe(isSame)
 })

@@ -107,7 +107,7 @@ describe('an initial response', () => {
       ['AUTH XOAUTH2', xoauth2(long)],
     ],
     [
-      'of PLAIN does so too',
+      'of PLAIN that is too long for the line follows the empty challenge',
       { password: { text: long + long } },
       ['334', '235 ok'],
       ['AUTH PLAIN', base64(`\0user\0${long}${long}`)],

@@ -35,7 +35,7 @@ test('jobs beyond the budget wait for the next iterations, in order', async () =
   expect(await turnsOf({ a: 8, b: 8, c: 1 })).toEqual({ a: 0, b: 1, c: 2 })
 })
 
-test('waiting jobs share iterations too', async () => {
+test('waiting jobs share iterations', async () => {
   expect(await turnsOf({ a: 8, b: 2, c: 2, d: 2, e: 2 })).toEqual({ a: 0, b: 1, c: 1, d: 1, e: 2 })
 })
 

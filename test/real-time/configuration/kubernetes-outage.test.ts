@@ -10,7 +10,7 @@ import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { openWebhookSink } from '../../support/servers/webhook-sink.ts'
 
 test.concurrent.for(['down', 'frozen'])(
-  'it is %s: Tocsin waits, then notifies, and says what is missing',
+  'the Kubernetes API is %s: Tocsin waits, then notifies, and says what is missing',
   async (state, { expect }) => {
     await using scratch = await scratchDirectory()
     await using sink = await openWebhookSink()

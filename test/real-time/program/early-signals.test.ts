@@ -30,19 +30,22 @@ async function pipe(scratch: ScratchDirectory): Promise<string> {
   return join(scratch.path, 'pipe')
 }
 
-test.each(['SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const)('%s does not end it while it reads its flags', async (signal) => {
-  await using scratch = await scratchDirectory()
-  const file = await pipe(scratch)
-  await using server = startProcess([bin, `@${file}`])
-  {
-    await using writer = await open(file, 'w')
-    server.signal(signal)
-    await writer.write(flags(scratch, await scratch.write('alertmanager.yml', config)).join('\n'))
-  }
-  await server.printed(/Listening on/)
-  expect(await server.stop()).toEqual(cleanExit)
-  expect(server.output()).not.toContain('Debugger')
-})
+test.each(['SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const)(
+  '%s does not end the server while it reads its flags',
+  async (signal) => {
+    await using scratch = await scratchDirectory()
+    const file = await pipe(scratch)
+    await using server = startProcess([bin, `@${file}`])
+    {
+      await using writer = await open(file, 'w')
+      server.signal(signal)
+      await writer.write(flags(scratch, await scratch.write('alertmanager.yml', config)).join('\n'))
+    }
+    await server.printed(/Listening on/)
+    expect(await server.stop()).toEqual(cleanExit)
+    expect(server.output()).not.toContain('Debugger')
+  },
+)
 
 test('SIGHUP does not end the launcher', async () => {
   await using scratch = await scratchDirectory()

@@ -117,7 +117,9 @@ test.concurrent('a replica that Prometheus does not reach resolves no old alert'
   expect(scene.sent()).toEqual(['firing'])
 })
 
-test.concurrent('nor does it while Redis is down', async ({ expect }) => {
+test.concurrent('a replica that Prometheus does not reach resolves no alert while Redis is down', async ({
+  expect,
+}) => {
   await using scratch = await scratchDirectory()
   const engine = await freePort()
   await using redis = await startRedisServer(scratch, { engine: 'redis', port: engine })

@@ -142,7 +142,7 @@ test('SIGHUP loads a new configuration; an invalid one only changes the metric',
   ])
 })
 
-test.each(['SIGTERM', 'SIGINT'] as const)('%s ends it with exit code 0', async (signal) => {
+test.each(['SIGTERM', 'SIGINT'] as const)('%s ends the server with exit code 0', async (signal) => {
   const router = await start()
   router.process.signal(signal)
   expect(await router.process.exited).toEqual({ code: 0, signal: null })
@@ -199,7 +199,7 @@ test.each<{
   { problem: 'an unknown flag', flags: ['--web.listen-adress=:1'], says: /web\.listen-adress/ },
   { problem: 'a port that is taken', flags: ['--web.listen-address=127.0.0.1:PORT'], says: /PORT/ },
 ])(
-  '$problem: it does not start, says why and exits with an error',
+  '$problem: the server does not start, says why and exits with an error',
   async ({ config, file = configFile, flags = [], says }) => {
     if (config !== undefined) await scratch.write('alertmanager.yml', config)
     const given = flags.map((flag) => flag.replace('PORT', String(sink.port)))

@@ -7,23 +7,26 @@ import { run } from '../../support/processes/child-process.ts'
 import { freePort } from '../../support/processes/free-port.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 
-test.each([0, 50, 100, 150, 200, 300, 500])('SIGTERM after %i ms ends it at any point of the start', async (delay) => {
-  await using scratch = await scratchDirectory()
-  const configFile = await scratch.write('a.yml', 'route: { receiver: a }\nreceivers: [{ name: a }]\n')
-  const port = await freePort()
-  await using child = startRouterProcess('tocsin', { configFile, directory: scratch.path, port })
-  await sleep(delay)
-  child.signal('SIGTERM')
-  // The signal kills Node.js before it has started. Later, main.ts handles it until the program is loaded, and then the
-  // server.
-  expect([
-    { code: null, signal: 'SIGTERM' },
-    { code: 143, signal: null },
-    { code: 0, signal: null },
-  ]).toContainEqual(await child.exited)
-})
+test.each([0, 50, 100, 150, 200, 300, 500])(
+  'SIGTERM after %i ms ends the server at any point of the start',
+  async (delay) => {
+    await using scratch = await scratchDirectory()
+    const configFile = await scratch.write('a.yml', 'route: { receiver: a }\nreceivers: [{ name: a }]\n')
+    const port = await freePort()
+    await using child = startRouterProcess('tocsin', { configFile, directory: scratch.path, port })
+    await sleep(delay)
+    child.signal('SIGTERM')
+    // The signal kills Node.js before it has started. Later, main.ts handles it until the program is loaded, and then the
+    // server.
+    expect([
+      { code: null, signal: 'SIGTERM' },
+      { code: 143, signal: null },
+      { code: 0, signal: null },
+    ]).toContainEqual(await child.exited)
+  },
+)
 
-test('SIGTERM ends it during the start delay, although stored groups wait for their flush', async () => {
+test('SIGTERM ends the server during the start delay, although stored groups wait for their flush', async () => {
   await using scratch = await scratchDirectory()
   const configFile = await scratch.write(
     'a.yml',

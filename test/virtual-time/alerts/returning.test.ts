@@ -82,7 +82,7 @@ describe('a new outage is notified', () => {
       ['30s /a first notification: A B', '1h30m30s /a new alerts added: A B'],
     ],
     [
-      'beside such an alert, also without send_resolved',
+      'beside an alert that has fired throughout, without send_resolved',
       withoutResolved,
       { ...repaired, '0s': fire('A', 'B'), '90m': fire('A') },
       ['30s /a first notification: A B', '1h30m30s /a new alerts added: A B'],

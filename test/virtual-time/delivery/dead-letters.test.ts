@@ -40,11 +40,15 @@ describe('a dead letter', () => {
     ['is removed when a later flush is accepted', {}, 0],
     ['is not made for a failure that is retried', { '0s': [answers(503), fire('A')], '1m': [] }, 0],
     [
-      'is made when its alert resolves during such a failure',
+      'is made when its alert resolves during a failure that is retried',
       { '0s': [answers(503), fire('A')], '1m': [], ...ends },
       1,
     ],
-    ['or while the server is killed', { '0s': [answers(503), fire('A')], '1m': crash(), ...ends }, 1],
+    [
+      'is made when its alert resolves during a retried failure, with a crash in between',
+      { '0s': [answers(503), fire('A')], '1m': crash(), ...ends },
+      1,
+    ],
     ['stays when a later notification does not name its alert', { ...ends, '10m': fire('B') }, 1],
     ['stays when a later notification is refused too', { ...ends, '10m': [answers(400), fire('B')] }, 1],
     ['is removed when it was sent', { ...ends, '10m': resend }, 0],
@@ -76,7 +80,7 @@ describe('a dead letter', () => {
   })
 })
 
-describe('sending it again', () => {
+describe('resending a dead letter', () => {
   const firing = 'first notification: A'
   const ended = 'all alerts resolved: -A'
   const refusedEnd = { '2m': resend, '3m': [answers(400), post(resolved('A'))], '6m': answers(200) }
@@ -91,7 +95,7 @@ describe('sending it again', () => {
     ],
     ['has the alerts that the group has now', { '2m': [fire('B'), resend] }, '2m /a first notification: A B'],
     ['says that an alert has ended since', { ...ends, '50m': [crash(), resend] }, `50m /a ${ended}`],
-    ['says it only once while the group exists', { ...ends, '3m': resend }, `3m /a ${ended}`],
+    ["reports an alert's end only once while the group exists", { ...ends, '3m': resend }, `3m /a ${ended}`],
     ['uses the current configuration', { ...ends, '10m': [reloadWith({ path: '/new' }), resend] }, `10m /new ${ended}`],
     ['sends no end without send_resolved', { ...ends, '10m': [reloadWith({ send_resolved: false }), resend] }],
     ['leaves out what is silenced', { '2m': [silence('s', 'alertname="A"'), resend], '3m': post(resolved('A')) }],

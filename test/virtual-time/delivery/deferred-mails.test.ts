@@ -30,7 +30,7 @@ async function greylisting(options?: object, route?: object) {
   })
 }
 
-test.each(['at once', 'after a restart'])('reaches that recipient alone, %s', async (when) => {
+test.each(['at once', 'after a restart'])('a deferred mail reaches only the deferred recipient, %s', async (when) => {
   await using server = await greylisting()
   if (when === 'after a restart') await server.restart()
   delete server.state.reply
@@ -42,21 +42,24 @@ test.each(['at once', 'after a restart'])('reaches that recipient alone, %s', as
 test.each([
   ['450 greylisted', 3670, 'have not got it within an hour: RCPT for b@x was refused: 450 greylisted'],
   ['550 has left', 70, 'RCPT for b@x was refused: 550 has left'],
-])('after %s, it is a dead letter and in the history, and can be sent again', async (reply, second, error) => {
-  await using server = await greylisting()
-  server.state.reply = reply
-  await server.until(second)
-  const letters = await server.deadLetters()
-  expect(letters).toMatchObject([{ receiver: 'r', error: expect.stringContaining(error) }])
-  const { entries } = await server.call('GET', '/api/tocsin/v1/history?kind=notification failed')
-  expect(entries).toMatchObject([{ error: expect.stringContaining(error) }])
-  delete server.state.reply
-  await server.call('POST', '/api/tocsin/v1/dead-letters/resend', { id: letters[0].id })
-  expect(server.mails()).toEqual(['a@x AlertA', 'a@x,b@x AlertA'])
-  expect(await server.deadLetters()).toEqual([])
-})
+])(
+  'after %s, a deferred mail is a dead letter and in the history, and can be sent again',
+  async (reply, second, error) => {
+    await using server = await greylisting()
+    server.state.reply = reply
+    await server.until(second)
+    const letters = await server.deadLetters()
+    expect(letters).toMatchObject([{ receiver: 'r', error: expect.stringContaining(error) }])
+    const { entries } = await server.call('GET', '/api/tocsin/v1/history?kind=notification failed')
+    expect(entries).toMatchObject([{ error: expect.stringContaining(error) }])
+    delete server.state.reply
+    await server.call('POST', '/api/tocsin/v1/dead-letters/resend', { id: letters[0].id })
+    expect(server.mails()).toEqual(['a@x AlertA', 'a@x,b@x AlertA'])
+    expect(await server.deadLetters()).toEqual([])
+  },
+)
 
-test('is retried once a minute', async () => {
+test('a deferred mail is retried once a minute', async () => {
   await using server = await greylisting()
   await server.until(200)
   expect(server.attempts).toEqual(['0 a@x AlertA', '60 b@x AlertA', '120 b@x AlertA', '180 b@x AlertA'])
@@ -88,14 +91,14 @@ test('five mails that hang keep their places for a minute', async () => {
   hanging.resolve(undefined)
 })
 
-test('counts as sent in part while it is retried, and not as a failing receiver', async () => {
+test('a deferred mail counts as sent in part while it is retried, and not as a failing receiver', async () => {
   await using server = await greylisting()
   await server.until(600)
   const receivers = await server.call('GET', '/api/tocsin/v1/receivers')
   expect(receivers).toMatchObject([{ integrations: [{ lastFailed: { isPartial: true } }] }])
 })
 
-test('waits while its alert is silenced', async () => {
+test('a deferred mail waits while its alert is silenced', async () => {
   await using server = await greylisting()
   await server.silence('AlertA', 600)
   delete server.state.reply
@@ -105,14 +108,14 @@ test('waits while its alert is silenced', async () => {
   expect(server.mails()).toEqual(['a@x AlertA', 'b@x AlertA'])
 })
 
-test('goes to the address that a reload has corrected', async () => {
+test('a deferred mail goes to the address that a reload has corrected', async () => {
   await using server = await greylisting()
   await server.reload(configWith({ to: 'a@x, c@x' }))
   await server.until(100)
   expect(server.mails()).toEqual(['a@x AlertA', 'c@x AlertA'])
 })
 
-test('reaches that recipient even if the others are no longer in `to`', async () => {
+test('a deferred mail reaches its recipient even if the others are no longer in `to`', async () => {
   await using server = await greylisting()
   await server.reload(configWith({ to: 'b@x' }))
   delete server.state.reply
@@ -120,7 +123,7 @@ test('reaches that recipient even if the others are no longer in `to`', async ()
   expect(server.mails()).toEqual(['a@x AlertA', 'b@x AlertA'])
 })
 
-test('is a dead letter, and goes to no one else, if a reload has put another entry in its place', async () => {
+test('a deferred mail is a dead letter, and goes to no one else, if a reload has replaced all recipients', async () => {
   await using server = await greylisting()
   await server.reload(configWith({ to: 'boss@x' }))
   await server.until(100)
@@ -128,7 +131,7 @@ test('is a dead letter, and goes to no one else, if a reload has put another ent
   expect(await server.deadLetters()).toMatchObject([{ error: expect.stringContaining('to has changed') }])
 })
 
-test('never calls an alert firing that has resolved', async () => {
+test('a deferred mail never reports a resolved alert as firing', async () => {
   await using server = await greylisting({ send_resolved: true })
   await server.resolve('AlertA')
   await server.until(100)
@@ -138,14 +141,14 @@ test('never calls an alert firing that has resolved', async () => {
   expect(await server.deadLetters()).toEqual([])
 })
 
-test('is a dead letter if its alert ends unsent', async () => {
+test('a deferred mail is a dead letter if its alert ends unsent', async () => {
   await using server = await greylisting()
   await server.resolve('AlertA')
   await server.until(100)
   expect(await server.deadLetters()).toMatchObject([{ error: expect.stringContaining('its alerts ended before') }])
 })
 
-test('is replaced by a later mail that reaches all', async () => {
+test('a deferred mail is replaced by a later mail that reaches all recipients', async () => {
   await using server = await greylisting({}, { group_by: ['team'], group_interval: '11s' })
   await server.fire('AlertB')
   await server.until(10.9)

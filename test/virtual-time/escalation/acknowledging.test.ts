@@ -98,7 +98,7 @@ describe('an acknowledged alert', () => {
       .until('7d1h')
       .sends(first, '7d30s /a all alerts resolved: -A'))
 
-  test('is not repeated to a fallback either', async () => {
+  test('is not repeated to a fallback', async () => {
     const receivers = [{ ...webhook('a'), fallback: 'b', fallback_after: '1m' }, webhook('b')]
     const steps = { '1s': receiver('/a', { answers: 400 }) }
     const requests = await acknowledged(steps, config({ route, receivers })).until('3h').play()

@@ -54,9 +54,9 @@ const endsAt = (time: string) => ({ endsAt: `2026-01-05T${time}:00Z` })
 describe('an alert', () => {
   test.each<[string, Steps, ...string[]]>([
     ['reaches each step on time, between two flushes', {}, ...usual],
-    ['reaches none if it resolves', { '12m': post(resolved('A')) }],
-    ['reaches none if it is acknowledged', { '12m': ack('A') }],
-    ['reaches no further one', { '20m': ack('A') }, toB('12m30s')],
+    ['reaches no step if it resolves', { '12m': post(resolved('A')) }],
+    ['reaches no step if it is acknowledged', { '12m': ack('A') }],
+    ['reaches no further step once it is acknowledged', { '20m': ack('A') }, toB('12m30s')],
     [
       'is reported as resolved to those who were paged',
       { '20m': ack('A'), '1h': post(resolved('A')) },
@@ -70,7 +70,7 @@ describe('an alert', () => {
       '39m /b acknowledgement ended: A',
       toC('1h'),
     ],
-    ['waits again after its removal', { '5m': ack('A'), '7m': unack('A') }, toB('19m'), toC('40m')],
+    ['waits again after its acknowledgement is removed', { '5m': ack('A'), '7m': unack('A') }, toB('19m'), toC('40m')],
     [
       'waits again after a silence between two flushes',
       { '6m': silence('s', 'alertname="A"', { until: 'now+1m' }) },
@@ -160,7 +160,7 @@ test('a step is repeated like its group, until the alert is acknowledged', async
 
 test.each([
   ['pause the wait', '10', [toB('16m30s'), toC('37m30s')]],
-  ['begin it again if they last for group_interval', '11', [toB('23m'), toC('44m')]],
+  ['restart the wait if they last for group_interval', '11', [toB('23m'), toC('44m')]],
 ])('an inhibition and a mute interval %s', async (_, end, expected) => {
   const inhibit_rules = [{ source_matchers: ['alertname=S'], target_matchers: ['alertname=A'] }]
   const routes = [{ matchers: ['alertname=S'], escalate: [] }]

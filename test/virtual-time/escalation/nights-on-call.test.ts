@@ -125,10 +125,10 @@ describe('B resolves while it is held for the second line, whose digest is overd
   const refused = { '19m': receiver('/b', { answers: 400, times: 1 }) }
 
   test.each<[string, Steps, ...string[]]>([
-    ['it gets only A', refused, '25m /b first notification: TocsinDigest A'],
-    ['a new page omits B too', { ...refused, '20m5s': fire('C') }, '20m30s /b new alerts added: A C'],
+    ['the second line gets only A', refused, '25m /b first notification: TocsinDigest A'],
+    ['a new page omits B', { ...refused, '20m5s': fire('C') }, '20m30s /b new alerts added: A C'],
     [
-      'it gets the resolution if the digest with B is on its way',
+      'the second line gets the resolution if the digest with B is on its way',
       { '19m': receiver('/b', { answers: 200, after: 45, times: 1 }) },
       '20m /b first notification: TocsinDigest A B',
       '20m30s /b some alerts resolved: A -B',

@@ -65,7 +65,10 @@ const closed = (at: string, to: string, alerts = '-A') => `${at} /${to} all aler
 describe('at a handover', () => {
   test.each<[string, Steps]>([
     ['the new members are sent what fires, and the timer runs on', {}],
-    ['that is also so after a kill', { '59m': crash(), '59m10s': fire('A') }],
+    [
+      'the new members are sent what fires, and the timer runs on, even after a kill',
+      { '59m': crash(), '59m10s': fire('A') },
+    ],
   ])('%s', async (_, more) => {
     const resent = { '59m10s': post(alert('A', { startsAt: 'now-23m10s', endsAt: '+60d' })) }
     const steps = { '36m': fire('A'), '1h10m': end('A'), ...more, ...('59m' in more && resent) }
@@ -366,7 +369,7 @@ describe('an answer covers the problem:', () => {
     expect(await toSteps({ ...Object.fromEntries(flaps), '1m': ack('A', { endsAt: clock('13:00') }) })).toEqual([])
   })
 
-  test('after a gap of group_interval, it is a new problem', async () => {
+  test('an alert that returns after a gap of group_interval is a new problem', async () => {
     expect(
       await toSteps({ '0s': fire('A'), '1m': ack('A'), '2m': end('A'), '8m': fire('A'), '20m': ack('A') }),
     ).toEqual([firing('18m30s', 'b')])
@@ -384,7 +387,7 @@ describe('an answer covers the problem:', () => {
   test.each<[string, Action, YamlObject]>([
     ['a more severe alert', severe('B', 'critical'), {}],
     ['another group', fire('B'), { group_by: ['alertname'] }],
-  ])('it does not cover %s', async (_, action, route) => {
+  ])('the acknowledgement of a group does not cover %s', async (_, action, route) => {
     const lines = await toSteps({ '0s': fire('A'), '2m': ack('A', forGroup), '7m': action }, steady(route))
     expect(lines.map((line) => line.split(' ')[1])).toEqual(['/b', '/lead'])
   })

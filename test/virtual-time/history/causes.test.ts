@@ -474,7 +474,7 @@ const failing: readonly Row[] = [
     { A: 'a: attempt failed at 30.5s: unexpected status code 503. Next: attempt at 31.3s' },
   ],
   [
-    'a refusal, which is not',
+    'a refusal, which is not retried before the next flush',
     to(),
     { '0s': [down({ answers: 400 }), fire('A')] },
     '1m',

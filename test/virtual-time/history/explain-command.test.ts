@@ -109,7 +109,7 @@ test.each<[string, readonly string[], RegExp]>([
   ['a wrong label', ['Slow', 'taem=db'], /are:\n {2}{alertname="Slow", team="db"}\n\n/],
   ['a name that is like no other', ['Unrelated'], /^{alertname="Unrelated"} at /],
   ['no operands', [], /expected a fingerprint or matchers/],
-])('%s', async (_name, args, expected) => {
+])('the output of explain for %s', async (_name, args, expected) => {
   expect((await explain(...args)).output).toMatch(expected)
 })
 

@@ -77,7 +77,7 @@ test.each([
   expect([await firing(server), await problems(server)]).toEqual([1, [expect.stringContaining('status 401')]])
 })
 
-test('nor if another client with its address was refused first, and is accepted again', async () => {
+test('an alert does not time out if another client with the same address was refused first, and is accepted again', async () => {
   await using server = await securedServer(webConfig('admin'))
   for (let count = 0; count < 15; count++) {
     await server.send('POST /api/v2/alerts', count < 5 ? bearer(tokenOf('first')) : admin, [])
@@ -87,7 +87,7 @@ test('nor if another client with its address was refused first, and is accepted 
   expect(await firing(server)).toBe(1)
 })
 
-test('nor if the body of its posts cannot be read', async () => {
+test('an alert does not time out if the body of its posts cannot be read', async () => {
   await using server = await securedServer(webConfig('admin'))
   await resend(server)
   for (let count = 0; count < 10; count++) {

@@ -43,10 +43,14 @@ describe('Entra ID', () => {
   test.each([
     ['a member', member, /^silencer$/],
     ['another sign-in name', { ...member, preferred_username: 'k123@example.com' }, /not verified.*xms_edov/],
-    ['that with xms_edov', { ...member, preferred_username: 'k123@example.com', xms_edov: true }, /^silencer$/],
+    [
+      'another sign-in name with xms_edov',
+      { ...member, preferred_username: 'k123@example.com', xms_edov: true },
+      /^silencer$/,
+    ],
     ['an unverified domain', { ...member, xms_edov: false }, /not verified/],
     ['a guest', { ...member, idp: 'https://sts.example/other/' }, /not verified.*xms_edov/],
-    ['the same claims from another provider', { ...member, tid: undefined }, /not verified.*username_claim/],
+    ["a member's claims from another provider", { ...member, tid: undefined }, /not verified.*username_claim/],
     ['no mailbox', { ...member, email: undefined }, /has sent a name in: preferred_username/],
     ['more than 200 groups', { ...other, ...overage }, /has no role. The identity provider has sent no groups.*200/],
   ])('%s', async (_, claims, expected) => {

@@ -114,7 +114,7 @@ describe('a second start', () => {
       .until('25m')
       .sends(...pages, '20m10s /a all alerts resolved: -B', '20m45.1s /a first notification: C'))
 
-  test('and many more put no new page off', async () => {
+  test('does not delay a new page, even if many more starts follow', async () => {
     const sent = await onlyOneIsResent
       .at('5m20s', fire('C'))
       .every('20s', { from: '5m30s', to: '30m' }, crash())

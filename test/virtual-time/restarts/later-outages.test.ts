@@ -105,7 +105,7 @@ describe('a freeze', () => {
 
   test('resolves an alert whose end was posted meanwhile, ten seconds later', () => frozen.sends(first, resolution))
 
-  test('does not hide the next outage of such an alert', () =>
+  test('does not hide the next outage of an alert whose end was posted meanwhile', () =>
     frozen.at('11m40s', post(rule('A', '12:11'))).sends(first, resolution, '11m40s /a first notification: A'))
 
   const lasting = post(alert('A', { endsAt: '+1d' }))

@@ -98,14 +98,14 @@ describe('a start without alerts', () => {
       '18m10s /a some alerts resolved: Symptom@x -Symptom@y',
     ))
 
-  test('loses no resolution if a new alert joins that group', async () => {
+  test('loses no resolution if a new alert joins the group of a waiting symptom', async () => {
     const lines = await onlyOneIsResent
       .every('1m', { from: '4m', to: '20m' }, on('z', '2026-01-05T12:14:00Z'))
       .accepted()
     expect(lines.join()).toContain('-Symptom@y')
   })
 
-  test('nor closes the incident if that new alert is silenced', async () => {
+  test('closes no incident if a silenced alert joins the group of a waiting symptom', async () => {
     const lines = await onlyOneIsResent
       .at('3m30s', silence('s', 'instance="z"'))
       .every('1m', { from: '4m', to: '20m' }, on('z', '2026-01-05T12:14:00Z'))

@@ -78,7 +78,7 @@ receivers:
     expect.stringMatching(/^5:\d+: this body is not valid JSON if an alert contains a quotation mark/),
   ],
   [
-    'such JSON without a content type',
+    'a JSON body without toJson and without a content type',
     `route: {receiver: a}
 receivers:
 - name: a
@@ -174,7 +174,7 @@ receivers:
     '1:33: the fallback "b" has no integrations. No one is notified while "a" is failing. Add an integration to the fallback, or choose another receiver.',
   ],
   [
-    'a fallback with one',
+    'a fallback with an integration',
     'receivers: [{name: a, fallback: b}, {name: b, webhook_configs: [{url: "http://b.test/"}]}]\nroute: {receiver: a}\n',
   ],
   [

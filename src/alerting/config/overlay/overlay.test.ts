@@ -108,7 +108,7 @@ receivers:
   test.each([
     `global: { smtp_auth_xoauth2: ${xoauth2} }`,
     `receivers: [{ name: mail, email_configs: [{ auth_xoauth2: ${xoauth2} }] }]`,
-  ])('%s', (text) => {
+  ])('accepts %s, and hides the secret', (text) => {
     const config = loadBoth(text)
     expect(config.receivers[3]?.integrations[0]?.config).toMatchObject({ authXoauth2: { clientId: 'id' } })
     expect(config.original() + config.overlay?.textWithoutSecrets()).not.toContain('hunter2')

@@ -49,7 +49,7 @@ const cases: readonly [string, Partial<Named>, ReturnType<typeof notificationRea
   ['a new alert comes before the repeat', { last: { ...last, at: now - 2 * hour }, firing: ['b'] }, 'new alerts added'],
 ]
 
-test.each(cases)('%s', (_name, input, expected) => {
+test.each(cases)('the reason for a notification: %s', (_name, input, expected) => {
   const { last: logged, firing, resolved, sendResolved } = { last, sendResolved: true, ...input }
   const entry = logged && {
     groupKey: '{}:{}',

@@ -42,7 +42,7 @@ test.each([
   ['nothing new', [one, two], last, true, undefined],
   ['a clock that was a year ahead', [one, two], { ...yearAhead, receivedAt: now - hour / 2 }, true, undefined],
   [
-    'a repeat after that',
+    'a repeat that is due although the clock was a year ahead',
     [one, two],
     { ...yearAhead, receivedAt: now - 30 * day },
     true,
@@ -53,7 +53,7 @@ test.each([
   ['only resolves without send_resolved', [twoResolved], last, false, { reason: 'all alerts resolved', alerts: [] }],
   ['nothing new since the import', [one, two], imported, true, undefined],
   ['a resolve since the import', [one, twoResolved], imported, true, { reason: 'some alerts resolved' }],
-] as const)('%s', (_, alerts, logged, sendResolved, expected) => {
+] as const)('the update for an integration: %s', (_, alerts, logged, sendResolved, expected) => {
   const update = findUpdate(deliveryOf(alerts).notification, {
     last: logged && new LastNotification(logged),
     sendResolved,
@@ -102,7 +102,7 @@ test('a resolution that was sent does not close the incident later, when the oth
 
 test.each<[string, Alert[], Alert[] | undefined, boolean, string | undefined]>([
   ['reports an alert as resolved that never arrived', [db1Resolved], undefined, true, 'all alerts resolved'],
-  ['does not do so without send_resolved', [db1Resolved], undefined, false, undefined],
+  ['sends no resolution without send_resolved', [db1Resolved], undefined, false, undefined],
   ['sends a firing alert although the log lists it', [db1], [db1], true, 'new alerts added'],
   [
     'sends a resolution although the log lists it',
@@ -144,7 +144,7 @@ test.each<[string, LastNotification | undefined, string]>([
 
 test.each<[string, Logged, string]>([
   ['is stale if another instance did so a second ago', { at: at('10:59:59'), receivedAt: at('10:59:59') }, 'db-1'],
-  ['fires again if that was three seconds ago', { at: at('10:59:57'), receivedAt: at('10:59:57') }, ''],
+  ['fires again if another instance did so three seconds ago', { at: at('10:59:57'), receivedAt: at('10:59:57') }, ''],
   ['fires again if this instance did so', { at: at('10:59:59') }, ''],
 ])('a firing alert that was reported as resolved %s', (_, logged, expected) => {
   expect(namesOf(justResolved(lastWith([db1Resolved, db2], logged), flushOf([db1, db2])))).toBe(expected)
@@ -152,7 +152,7 @@ test.each<[string, Logged, string]>([
 
 test.each([
   ['is outdated if another instance has sent its alerts since', [db1Resolved, db2], '11:00:10', true],
-  ['is not outdated if that message lacked one of them', [db1Resolved], '11:00:10', false],
+  ['is not outdated if another instance has since sent only some of its alerts', [db1Resolved], '11:00:10', false],
   ['is not outdated by a message that it has seen', [db1Resolved, db2], '10:59:50', false],
 ])('a flush %s', (_, sent, time, expected) => {
   expect(isOutdatedBy(lastWith(sent, { receivedAt: at(time) }), flushOf([db1, db2]))).toBe(expected)

@@ -40,9 +40,21 @@ const cases: readonly [string, Partial<NotificationUpdate>, Partial<Notification
     ['a page on a route that escalates', {}, stepIn(10), {}, heldUntil(5)],
     ['a page whose step is due before the digest', {}, stepIn(3), {}, counted],
     ['a repeat whose step is due before the digest', repeat, stepIn(3), {}, heldUntil(5)],
-    ['the same with an alert that is still held', repeat, stepIn(3), { statuses: () => [waiting] }, counted],
+    [
+      'a repeat with a held alert, whose step is due before the digest',
+      repeat,
+      stepIn(3),
+      { statuses: () => [waiting] },
+      counted,
+    ],
     ['a page after an acknowledgement', { lastNotified: minute }, acknowledgementEnded(now), {}, counted],
-    ['a later page', { lastNotified: minute }, acknowledgementEnded(1), {}, heldUntil(5)],
+    [
+      'a page after the end of an acknowledgement was already notified',
+      { lastNotified: minute },
+      acknowledgementEnded(1),
+      {},
+      heldUntil(5),
+    ],
     [
       'a resolution of what a step never got, while there is room',
       closing,
@@ -53,7 +65,7 @@ const cases: readonly [string, Partial<NotificationUpdate>, Partial<Notification
     ['a resolution of what a step has', closing, atStep, { isFull: false }, counted],
   ]
 
-test.each(cases)('%s', (_, update, notification, window, expected) => {
+test.each(cases)("the rate limit's decision about %s", (_, update, notification, window, expected) => {
   const page = {
     alerts: [deliveredAlert({ alertname: 'A' })],
     reason: 'first notification',

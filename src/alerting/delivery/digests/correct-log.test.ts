@@ -34,13 +34,17 @@ test.each<[string, Case, AlertStatus | undefined]>([
   ],
   ['keeps a dropped alert that the group has sent since', { logged: [disk], outcome: unsent(entry()) }, 'firing'],
   ["adds an alert that was sent after the group's message", { logged: [other], outcome: sent('firing') }, 'firing'],
-  ['adds none that was sent before that message', { logged: [other], outcome: sent('firing', '10:04') }, undefined],
   [
-    'adds none that has resolved by now',
+    "adds no alert that was sent before the group's message",
+    { logged: [other], outcome: sent('firing', '10:04') },
+    undefined,
+  ],
+  [
+    'adds no alert that has resolved by now',
     { logged: [other], outcome: sent('firing'), stored: [resolvedAlert('DiskFull', '10:10')] },
     undefined,
   ],
-  ['adds none that the store has forgotten', { logged: [other], outcome: sent('firing'), stored: [] }, undefined],
+  ['adds no alert that the store has forgotten', { logged: [other], outcome: sent('firing'), stored: [] }, undefined],
   [
     'ignores an entry that names no group',
     { logged: [disk, '10:10'], outcome: { ...sent('resolved'), entry: { ...entry(), source: undefined } } },

@@ -17,17 +17,17 @@ const firesAgainAtStep = { copy: atStep(resolved), verdict: 'rerouted' } as cons
 
 const cases: readonly [string, Partial<RecheckedHeldAlert>, Partial<DigestFacts>, HeldAlertDecision][] = [
   ['a firing alert', {}, {}, 'list'],
-  ['one that has resolved while it waited', { alert: resolved }, {}, 'list'],
-  ['one that is silenced now', { verdict: 'suppressed' }, {}, 'drop'],
-  ['one whose integration is gone', {}, { sendResolved: undefined }, 'drop'],
+  ['an alert that has resolved while it waited', { alert: resolved }, {}, 'list'],
+  ['an alert that is silenced now', { verdict: 'suppressed' }, {}, 'drop'],
+  ['an alert whose integration is gone', {}, { sendResolved: undefined }, 'drop'],
   [
     'a resolution whose integration is gone, which becomes a dead letter',
     { alert: resolved },
     { sendResolved: undefined },
     'list',
   ],
-  ['one that the digest has had', {}, { isDigestSent: true, status: named }, 'sent by digest'],
-  ['one that was held after the digest was sent', {}, { isDigestSent: true }, 'too late'],
+  ['an alert that the digest has had', {}, { isDigestSent: true, status: named }, 'sent by digest'],
+  ['an alert that was held after the digest was sent', {}, { isDigestSent: true }, 'too late'],
   [
     'a resolution after the digest has called it firing',
     { copy: resolved, alert: resolved },
@@ -35,13 +35,13 @@ const cases: readonly [string, Partial<RecheckedHeldAlert>, Partial<DigestFacts>
     'too late',
   ],
   [
-    'one that has resolved after the digest was sent',
+    'an alert that has resolved after the digest was sent',
     { alert: resolved },
     { isDigestSent: true, status: named },
     'sent by digest',
   ],
   ['a new alert that its group has sent since', {}, { statusInGroup: () => named }, 'sent by group'],
-  ['one whose earlier episode its group has sent', {}, { statusInGroup: () => ({ ...named, at: 1 }) }, 'list'],
+  ['an alert whose earlier episode its group has sent', {}, { statusInGroup: () => ({ ...named, at: 1 }) }, 'list'],
   ['a repeat', {}, { isNew: false, statusInGroup: () => named }, 'list'],
   ['a new alert that has resolved, without send_resolved', { alert: resolved }, { sendResolved: false }, 'dead letter'],
   [
@@ -50,19 +50,29 @@ const cases: readonly [string, Partial<RecheckedHeldAlert>, Partial<DigestFacts>
     { sendResolved: false, isNew: false },
     'drop',
   ],
-  ['one that has resolved before its step has got it', { ...step, alert: resolved }, {}, 'drop'],
-  ['the same without send_resolved', { ...step, alert: resolved }, { sendResolved: false }, 'drop'],
+  ['an alert that has resolved before its step has got it', { ...step, alert: resolved }, {}, 'drop'],
+  [
+    'an alert that has resolved before its step has got it, without send_resolved',
+    { ...step, alert: resolved },
+    { sendResolved: false },
+    'drop',
+  ],
   ['a resolution of what a step has', { ...step, alert: resolved }, { isNew: false }, 'list'],
   ['a new alert that goes elsewhere now', { verdict: 'rerouted', lacksRoute: true }, {}, 'drop'],
   ['a known alert that goes elsewhere now', { verdict: 'rerouted', lacksRoute: true }, { isNew: false }, 'rerouted'],
   [
-    'one that another instance may have a route for',
+    'an alert that another instance may have a route for',
     { verdict: 'rerouted', lacksRoute: true },
     { awaitsHolder: () => true },
     'await holder',
   ],
   ['a resolution for a step, whose alert fires again', firesAgainAtStep, { isNew: false }, 'pending at step'],
-  ['the same without a next digest', firesAgainAtStep, { isNew: false, hasNext: false }, 'rerouted'],
+  [
+    'a resolution for a step, whose alert fires again, without a next digest',
+    firesAgainAtStep,
+    { isNew: false, hasNext: false },
+    'rerouted',
+  ],
 ]
 
 test.each(cases)('the decision about %s', (_, held, facts, expected) => {

@@ -42,7 +42,7 @@ function setUp(messages: readonly Notification[], sources = deliverySources({ st
 test.each<[string, Notification[], Alert[], ...string[]]>([
   ['a digest stays open while one of its alerts fires', [digestOf([db1, db2])], [db1Ended]],
   [
-    'it is closed once when all have resolved',
+    'a digest is closed once when all its alerts have resolved',
     [digestOf([db1, db2])],
     [db1Ended, db2Ended],
     '10:11 team: -TocsinDigest',
@@ -59,9 +59,14 @@ test.each<[string, Notification[], Alert[], ...string[]]>([
     [resolvedAlert('db-1', '10:09')],
     '10:11 team: -TocsinDigest -db-1',
   ],
-  ['a fallback also gets the resolutions', [atFallback(db1)], [db1Ended], '10:11 backup: -TocsinDigest -db-1'],
   [
-    'including those of its earlier messages',
+    'a fallback gets the resolutions with the message that closes a digest',
+    [atFallback(db1)],
+    [db1Ended],
+    '10:11 backup: -TocsinDigest -db-1',
+  ],
+  [
+    'a fallback also gets the resolutions for its earlier messages of a digest',
     [atFallback(db1), atFallback(db2)],
     [db1Ended, db2Ended],
     '10:11 backup: -TocsinDigest -db-1 -db-2',
@@ -89,7 +94,12 @@ test('nothing is left to close at an integration without send_resolved', () => {
 
 test.each([
   ['a fallback gets the resolution of db-1 while db-2 fires', db2, 'passes', ['10:11 backup: TocsinDigest -db-1 db-2']],
-  ['but not while db-2 is silenced, because that would close the incident', db2, 'suppressed', []],
+  [
+    'a fallback gets no resolution of db-1 while db-2 is silenced, because that would close the incident',
+    db2,
+    'suppressed',
+    [],
+  ],
   [
     'an acknowledged db-2 stays in the message to a step',
     forStep(db2),
@@ -121,14 +131,14 @@ test('a refused resolution is sent again after five minutes', async () => {
   expect(attempts).toEqual(['10:11 team: -TocsinDigest', '10:16 team: -TocsinDigest'])
 })
 
-test('its delivery is given up when the alert fires again', async () => {
+test('a refused resolution is given up when the alert fires again', async () => {
   const { integration, alerts, attempts, until } = await refused()
   alerts.replace([firingAlert('db-1', '10:11')])
   await until('10:30')
   expect([attempts.length, integration.released]).toEqual([1, 1])
 })
 
-test('and at shutdown', async () => {
+test('a refused resolution is given up at shutdown', async () => {
   const { integration, digests, attempts, until } = await refused()
   digests.stop()
   await until('10:30')

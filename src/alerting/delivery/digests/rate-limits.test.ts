@@ -57,18 +57,18 @@ test.each<[string, Timeline, ...string[]]>([
     digestOfEnds('10m', '-B'),
   ],
   [
-    'but not with send_resolved: false',
+    'with send_resolved: false, an alert that resolves before the digest is not sent',
     holding(configOf(webhook('a', { send_resolved: false }))).at('3m', post(resolved('B'))),
     first,
   ],
   [
-    'one that resolves after the last flush is in it as resolved, and its group does not repeat that',
+    'an alert that resolves after the last flush is in the digest as resolved, and its group does not repeat that',
     holding().at('9m50s', post(resolved('B'))),
     first,
     digestOfEnds('10m', '-B'),
   ],
   [
-    'one that fires again after the last flush is in it as firing, and its group does not repeat that',
+    'an alert that fires again after the last flush is in the digest as firing, and its group does not repeat that',
     holding()
       .at('3m', post(resolved('B')))
       .at('9m50s', post(lasting('B'))),
@@ -76,7 +76,7 @@ test.each<[string, Timeline, ...string[]]>([
     digest('10m', 'B'),
   ],
   [
-    'one that is silenced after it was held is left out, and notified when the silence has ended',
+    'a held alert that is silenced is left out of the digest, and notified when the silence has ended',
     holding().at('3m', silence('s', 'alertname="B"')).at('12m', expire('s')),
     first,
     '12m30s /a first notification: B',
@@ -110,14 +110,14 @@ test.each<[string, Timeline, ...string[]]>([
     digest('3m', 'B'),
   ],
   [
-    'a flapping alert is in it once',
+    'a flapping alert is in the digest once',
     holding()
       .at('3m', post(resolved('B')))
       .at('5m', post(lasting('B'))),
     first,
     digest('10m', 'B'),
   ],
-  ['silenced alerts are not', holding().at('0s', silence('s', 'alertname="B"')), first],
+  ['a silenced alert causes no digest', holding().at('0s', silence('s', 'alertname="B"')), first],
   [
     'the end of a group that had its own message is never held',
     exhausted().at('2m', post(resolved('A'))),
@@ -125,7 +125,7 @@ test.each<[string, Timeline, ...string[]]>([
     '2m30s /a all alerts resolved: -A',
   ],
   [
-    'and the digest does not repeat it',
+    'no digest follows for a held alert that its group has reported as resolved',
     exhausted()
       .at('1m', post(lasting('A', { instance: '2' })))
       .at('2m', post(resolved('A'), resolved(alert('A', { labels: { instance: '2' } })))),
@@ -133,7 +133,7 @@ test.each<[string, Timeline, ...string[]]>([
     '2m30s /a all alerts resolved: -A@2 -A',
   ],
   [
-    'repeats count',
+    'repeats count towards the rate limit',
     holding().until('75m'),
     first,
     digest('10m', 'B'),
@@ -141,7 +141,7 @@ test.each<[string, Timeline, ...string[]]>([
     digest('1h10m', 'B'),
   ],
   [
-    'retries do not count',
+    'retries do not count towards the rate limit',
     exhausted()
       .at('0s', receiver('/a', { answers: 403 }))
       .at('3m', receiver('/a', { answers: 200 })),
@@ -155,7 +155,7 @@ test.each<[string, Timeline, ...string[]]>([
     digest('10m', 'B'),
     digest('10m', 'B', '/chat'),
   ],
-  ['the count survives a crash', holding().at('45s', crash()), first, digest('10m', 'B')],
+  ['the count of a rate limit survives a crash', holding().at('45s', crash()), first, digest('10m', 'B')],
   [
     'the digest survives a crash and a restart',
     holding()
@@ -165,9 +165,9 @@ test.each<[string, Timeline, ...string[]]>([
     first,
     digestOfEnds('10m', '-B'),
   ],
-  ['a crash does not repeat it', holding().at('11m', crash()), first, digest('10m', 'B')],
+  ['a crash does not repeat a digest', holding().at('11m', crash()), first, digest('10m', 'B')],
   [
-    'it is sent as soon as a reload has removed the limit',
+    'a digest is sent as soon as a reload has removed the limit',
     holding().at('2m', reload(config({ route })), post(lasting('C'))),
     first,
     digest('2m', 'B'),
@@ -191,7 +191,7 @@ test.each<[string, Timeline, ...string[]]>([
     '11m30s /a first notification: B',
   ],
   [
-    'nor does the digest of a limit that was removed',
+    'the digest of a removed limit does not resolve an alert that fires again',
     holding()
       .at('3m', post(resolved('B')))
       .at('5m', reload(config({ route })), post(lasting('B'))),

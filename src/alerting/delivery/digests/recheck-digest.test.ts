@@ -91,7 +91,12 @@ test('an alert that its own group has sent leaves the digest without a correctio
 
 test.each([
   ['stays for a retry interval if another instance has held it', true, '10:14', {}],
-  ['is dropped after that', true, '10:15', { finished: 'A', logAs: 'nothing' }],
+  [
+    'is dropped after a retry interval if another instance has held it',
+    true,
+    '10:15',
+    { finished: 'A', logAs: 'nothing' },
+  ],
   ['is dropped at once if this instance has held it', false, '10:10', { finished: 'A', logAs: 'nothing' }],
 ])('an alert without a route %s', async (_, isHeldByOther, now, expected) => {
   const bench = queueBench()

@@ -62,7 +62,7 @@ async function setUp({ held, others = [], got, isUndelivered = false }: Case) {
 
 test.each<[string, Case, string]>([
   ['all alerts that are new to it', { held: a }, 'A B'],
-  ['resolutions too', { held: aEnded }, '-A B'],
+  ['the resolutions in a digest', { held: aEnded }, '-A B'],
   ['no resolution that is meant for a step', { held: forStep(aEnded) }, 'B'],
   ['no alert that its group has sent there', { held: a, got: ['group', a] }, 'B'],
   ['no resolution that its group has sent there', { held: aEnded, got: ['group', aEnded] }, 'B'],
@@ -75,15 +75,15 @@ test.each<[string, Case, string]>([
   ],
   ['no alert that it got with an earlier digest', { held: a, others: inEarlier(a), got: [earlier, a] }, 'B'],
   [
-    "no resolution that will go under that digest's key",
+    "no resolution that will go under an earlier digest's key",
     { held: aEnded, others: inEarlier(a), got: [earlier, a] },
     'B',
   ],
   ['no alert that an earlier failing digest will bring', { held: a, others: inEarlier(a), isUndelivered: true }, 'B'],
   ['an alert of an earlier digest that is not failing', { held: a, others: inEarlier(a) }, 'A B'],
   ['the same digest only once', { held: a, got: [own, a, b] }, ''],
-  ['it again, in full, if a firing alert has been added', { held: a, got: [own, b] }, 'A B'],
-  ['it not again for a resolution', { held: aEnded, got: [own, b] }, ''],
+  ['a digest again, in full, if a firing alert has been added', { held: a, got: [own, b] }, 'A B'],
+  ['no digest again if only a resolution has been added', { held: aEnded, got: [own, b] }, ''],
 ])('the fallback gets %s', async (_, given, expected) => expect((await setUp(given)).passedOn()).toBe(expected))
 
 test('a resolution counts as known if a message before the last one has reported it', async () => {

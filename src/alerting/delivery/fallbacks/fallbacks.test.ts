@@ -55,17 +55,25 @@ test.each<Behaviour>([
 
 test.each<[string, Timeline, ...string[]]>([
   ['a receiver that works needs no fallback', outage(configOf(), works), '30s /a first notification: A'],
-  ['nor does a slow one', outage(configOf(), { answers: 200, after: 100 }), '30s /a first notification: A'],
   [
-    'nor one that recovers in time',
+    'a slow receiver needs no fallback',
+    outage(configOf(), { answers: 200, after: 100 }),
+    '30s /a first notification: A',
+  ],
+  [
+    'a receiver that recovers in time needs no fallback',
     outage(configOf(), { answers: 429, retryAfter: 60 }).at('1m', receiver('/a', works)),
     '1m30s /a first notification: A',
   ],
   ['fallback_after may be short', outage(configOf({ a: { fallback_after: '3s' } })), '33s /b first notification: A'],
-  ['or span several flushes', outage(configOf({ a: { fallback_after: '12m' } })), '12m30s /b first notification: A'],
-  ['frequent flushes do not postpone it', outage(configOf({ route: { group_interval: '2s' } })), toFallback],
   [
-    'one failing integration is enough',
+    'fallback_after may span several flushes',
+    outage(configOf({ a: { fallback_after: '12m' } })),
+    '12m30s /b first notification: A',
+  ],
+  ['frequent flushes do not postpone the fallback', outage(configOf({ route: { group_interval: '2s' } })), toFallback],
+  [
+    'one failing integration is enough to notify the fallback',
     outage(configOf({ a: webhook('a', {}, { path: '/chat' }) })),
     '30s /chat first notification: A',
     toFallback,
@@ -82,29 +90,34 @@ test.each<[string, Timeline, ...string[]]>([
     toFallback,
     '5m40s /b new alerts added: A@2 A',
   ],
-  ['and of resolved ones', outage().at('3m', post(resolved('A'))), toFallback, '5m30s /b all alerts resolved: -A'],
   [
-    'unless it has send_resolved: false',
+    'the fallback learns of resolved alerts',
+    outage().at('3m', post(resolved('A'))),
+    toFallback,
+    '5m30s /b all alerts resolved: -A',
+  ],
+  [
+    'a fallback with send_resolved: false gets no resolution',
     outage(configOf({ b: webhook('b', { send_resolved: false }) })).at('3m', post(resolved('A'))),
     toFallback,
   ],
-  ['and gets repeats', outage().until('5h'), toFallback, '4h5m40s /b repeat interval elapsed: A'],
+  ['the fallback gets repeats', outage().until('5h'), toFallback, '4h5m40s /b repeat interval elapsed: A'],
   [
-    'the receiver takes over again',
+    'a receiver that has recovered takes over from its fallback',
     recovered().at('6m', post(lasting('B'))),
     toFallback,
     toReceiver,
     '6m30s /a first notification: B',
   ],
   [
-    'repeats then go to the receiver only',
+    'after a recovery, repeats go to the receiver only',
     recovered().until('5h'),
     toFallback,
     toReceiver,
     '4h10m30s /a repeat interval elapsed: A',
   ],
   [
-    'both learn that the alert has resolved',
+    'after a recovery, the receiver and the fallback both learn that the alert has resolved',
     recovered().at('6m', crash(), post(resolved('A'))),
     toFallback,
     toReceiver,
@@ -112,7 +125,7 @@ test.each<[string, Timeline, ...string[]]>([
     '10m30s /b all alerts resolved: -A',
   ],
   [
-    'the fallback does not learn of later alerts',
+    'after a recovery, the fallback does not learn of new alerts',
     recovered().at('6m', post(resolved('A'), lasting('A', { instance: '2' }))),
     toFallback,
     toReceiver,
@@ -132,12 +145,16 @@ test.each<[string, Timeline, ...string[]]>([
     '3m40s /b first notification: B',
   ],
   [
-    'unless the receiver accepts something in between',
+    'the wait for the fallback restarts if the receiver accepts a message in between',
     brief.at('2m', receiver('/a', works), post(lasting('B'))).at('3m', receiver('/a', refuses), post(lasting('C'))),
     '2m30s /a first notification: B',
     '5m30s /b first notification: C',
   ],
-  ['or an hour passes', brief.at('2h', post(lasting('B'))).until('3h'), '2h2m30s /b first notification: B'],
+  [
+    'the wait for the fallback restarts after two hours without alerts',
+    brief.at('2h', post(lasting('B'))).until('3h'),
+    '2h2m30s /b first notification: B',
+  ],
   [
     'a flush that is silenced ends the wait',
     outage(configOf({ a: { fallback_after: '8m' } })).at('1m', silence('s', 'alertname="A"')),
@@ -160,16 +177,16 @@ test.each<[string, Timeline, ...string[]]>([
     '3m30s /c first notification: A',
     '5m30s /c all alerts resolved: -A',
   ],
-  ['which is not used while the first one works', outage(chain), toFallback],
+  ['the second fallback is not used while the first one works', outage(chain), toFallback],
   [
     'a fallback that refuses is tried again',
     outage().at('0s', receiver('/b', refuses)).at('3m', receiver('/b', works)),
     '5m40s /b first notification: A',
   ],
-  ['crashes do not postpone it', outage().at('1m', crash()).at('2m', crash()), toFallback],
-  ['nor does a restart', outage().at('1m', restart()), toFallback],
-  ['nor a reload', outage().at('1m', reload(configOf())), toFallback],
-  ['nor a clock that is set back', outage().at('1m', setClock(-3600)), toFallback],
+  ['crashes do not postpone the fallback', outage().at('1m', crash()).at('2m', crash()), toFallback],
+  ['a restart does not postpone the fallback', outage().at('1m', restart()), toFallback],
+  ['a reload does not postpone the fallback', outage().at('1m', reload(configOf())), toFallback],
+  ['a clock that is set back does not postpone the fallback', outage().at('1m', setClock(-3600)), toFallback],
   ['a crash repeats nothing', outage().at('3m', crash()), toFallback],
   ['a reload removes the fallback', outage().at('1m', reload(configOf({ a: { fallback: '' } })))],
   [
@@ -431,7 +448,11 @@ test.each([
   ],
   ['an incident from before version 0.5 keeps its key', { team: to('day', true) }, ['group:{fallback_for="team"}:day']],
   ['a member does not stand in for itself', { team: to('team', true) }, []],
-  ['nor for its own fallback', { team: to('b'), b: to('team', true) }, ['group:{fallback_for="team"}:b']],
+  [
+    'a member does not stand in for its own fallback',
+    { team: to('b'), b: to('team', true) },
+    ['group:{fallback_for="team"}:b'],
+  ],
 ])('as a fallback, %s', async (_, configured, expected) => {
   const { fallbacks, log } = failing()
   await log('group:{fallback_for="team"}', [db1], { integration: webhookOf('day') })

@@ -24,7 +24,11 @@ const resolution = { state: 'named', alertStatus: 'resolved', at: at('10:30') } 
 test.each<[string, DeliveryStatus, number]>([
   ['is outdated if the fallback has got the resolution since', resolution, at('10:30')],
   ['stays valid if only a digest had the resolution', { ...resolution, digestKey: 'digest' }, 0],
-  ['is outdated if that message only counted the resolution', { ...resolution, state: 'left out' }, at('10:30')],
+  [
+    'is outdated if a message to the fallback only counted the resolution',
+    { ...resolution, state: 'left out' },
+    at('10:30'),
+  ],
   ['stays valid while the fallback has the alert as firing', { ...resolution, alertStatus: 'firing' }, 0],
   ['stays valid if the fallback has got nothing', { state: 'none' }, 0],
 ])('a message to the receiver %s', (_, status, expected) => {

@@ -208,7 +208,7 @@ test.each<[string, (bench: ReturnType<typeof setUp>) => unknown, ...string[]]>([
     '10:10 TocsinDigest B',
   ],
   [
-    'does not report it if a fallback has got it',
+    'does not report a resolved alert as lost if a fallback has got it',
     async ({ team, alerts, log, standIns, recipient }) => {
       team.sendResolved = false
       alerts.replace([resolvedAlert('A', '10:03')])

@@ -645,8 +645,16 @@ describe('the back-off', () => {
 
   test.each<[string, Answer[], string[]]>([
     ["ends with another group's success", [failed], ['0 db-1', '0 a', '0 db-1', '0 b']],
-    ['does not end so twice in a row', [failed, accepted, failed], ['0 db-1', '0 a', '0 db-1', '0 b']],
-    ['does not end so if the service has asked for it', [{ ...throttled, isOwnPause: true }], ['0 db-1', '0 a', '0 b']],
+    [
+      "does not end with another group's success twice in a row",
+      [failed, accepted, failed],
+      ['0 db-1', '0 a', '0 db-1', '0 b'],
+    ],
+    [
+      "does not end with another group's success if the service has asked for the pause",
+      [{ ...throttled, isOwnPause: true }],
+      ['0 db-1', '0 a', '0 b'],
+    ],
   ])('%s', async (_, answers, expected) => {
     const { flush, flushOther, attempts } = setUpLoops(answers)
     void flush([db1])

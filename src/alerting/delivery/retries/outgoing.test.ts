@@ -48,8 +48,8 @@ test.each([
 test.each([
   ['a digest waits', digestOf([db1], '11:00'), false, true],
   ['a retry on a route that escalates waits', flushOf([db1], escalating), true, true],
-  ['a first attempt there does not wait', flushOf([db1], escalating), false, false],
-  ['a retry on another route does not wait', flushOf([db1]), true, false],
+  ['a first attempt on a route that escalates does not wait', flushOf([db1], escalating), false, false],
+  ['a retry on a route without steps does not wait', flushOf([db1]), true, false],
 ])('%s until the current state can be read', (_, notification, isFailing, waits) => {
   const { outgoing } = setUp(notification, { prepare: async () => {} })
   expect(outgoing.prepare(isFailing) !== undefined).toBe(waits)
@@ -101,7 +101,7 @@ test('without send_resolved, the end of an alert that was sent is reported as no
 
 test.each([
   ['no alert as stopped if there is something to send', [db1], 0],
-  ['all alerts as stopped otherwise', [db1, db2], 2],
+  ['all alerts as stopped if there is nothing to send', [db1, db2], 2],
 ])('the trace of a comparison counts %s', (_, logged, expected) => {
   const stopped: number[] = []
   setUp(flushOf([db1, db2]), { traceStage: () => (count) => void stopped.push(count) }, logged).compare()
@@ -115,17 +115,17 @@ describe('a notification with nothing to send', () => {
   test.each<[string, Parameters<typeof setUp>, boolean]>([
     ['counts as delivered if the integration has it', [flushOf([db1]), {}, [db1]], true],
     [
-      'does not if another instance has sent a newer state',
+      'does not count as delivered if another instance has sent a newer state',
       [flushOf([db1Resolved]), {}, [db1], fromOther('11:00:10')],
       false,
     ],
     [
-      'does not if a resolution may be on its way here',
+      'does not count as delivered if a resolution may be on its way here',
       [flushOf([db1]), {}, [db1Resolved], fromOther('10:59:59')],
       false,
     ],
     [
-      'does not if a step gets a resolution later',
+      'does not count as delivered if a step gets a resolution later',
       [flushOf([db1Resolved, db2], { path: stepPath }), acknowledged, [db1, db2]],
       false,
     ],

@@ -5,7 +5,7 @@ import { DeadLetterAttempt } from './redelivery.ts'
 
 test.each([
   ['an accepted dead letter is announced as sent', accepted, 1],
-  ['a refused dead letter is not', refused, 0],
+  ['a refused dead letter is not announced as sent', refused, 0],
 ])('%s', (_, result, expected) => {
   const onSent = vi.fn()
   const redelivery = { integration: hook, notification: flushOf([db1]), unsent: () => [], onAttempt() {} }

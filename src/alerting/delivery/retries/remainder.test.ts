@@ -21,13 +21,13 @@ test('the remainder of a mail is sent although the log lists the mail, and leave
   expect([...notificationLog.entries()]).toEqual([entryWith([db1])])
 })
 
-test('it has the current state of its alerts, but none that has joined the group since', async () => {
+test('the remainder of a mail has the current state of its alerts, but no alert that has joined since', async () => {
   const { loops, attempts } = setUpLoops([], { refresh: () => flushOf([db1Resolved, db2]) })
   await loops.deliverRemainder(mail).result
   expect(attempts).toEqual(['0 -db-1'])
 })
 
-test('it gets one attempt, whose failure is left to the caller to report', async () => {
+test('the remainder of a mail gets one attempt, whose failure is left to the caller to report', async () => {
   const { loops, clock, attempts, eventsOf } = setUpLoops([failed])
   const failures = eventsOf('notification failed')
   expect(await loops.deliverRemainder(mail).result).toEqual(failed)

@@ -37,7 +37,7 @@ describe('Retry-After', () => {
     expect(server.attempts.toSorted()).toEqual(['0 one/ AlertA', '30 one/ AlertA', '30 one/ AlertB', '30 one/ AlertC'])
   })
 
-  test('holds them for a minute at most, and the log says so', async () => {
+  test('holds the groups for a minute at most, and the log says so', async () => {
     const maintenance = { status: 503, headers: { 'retry-after': '3600' } }
     await using server = await afterOneRefusal([slack('a', 'http://one/'), slack('b', 'http://one/')], maintenance)
     await server.until(61)
@@ -190,7 +190,7 @@ describe('Retry-After', () => {
     expect(server.accepted).toContain('6 one/ AlertB')
   })
 
-  test('and before the storms of three teams', async () => {
+  test("lets another team's page go before the storms of three teams", async () => {
     const teams = ['a', 'b', 'c', 'd']
     let requests = 0
     await using server = await withScriptedServices(

@@ -34,7 +34,7 @@ test.each<[string, Partial<Notification>, string, string]>([
     'group:{tocsin_member="day"}:{tocsin_rota="team"}',
   ],
   [
-    'after the handover, it has another key',
+    'after the handover, a group goes to the next member under another key',
     { now: at('10:05') },
     'night',
     'group:{tocsin_member="night"}:{tocsin_rota="team"}',

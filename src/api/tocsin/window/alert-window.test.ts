@@ -59,7 +59,7 @@ test('a window has the groups that the page shows first, with their first alerts
   })
 })
 
-test('its parameters select and sort the alerts, and list a group in full', async () => {
+test("a window's parameters select and sort the alerts, and list a group in full", async () => {
   const { get } = await withManyAlerts()
   expect(contentOf(await get('window=1&order=newest'))).toEqual(['Warned 1 of 1'])
   expect(contentOf(await get('window=1&order=oldest'))).toEqual(['Old 1 of 1'])
@@ -73,7 +73,7 @@ test('its parameters select and sort the alerts, and list a group in full', asyn
   expect(contentOf(expanded)).toEqual(['Many1 1700 of 1700'])
 })
 
-test('it can be grouped by other labels, and counts the labels of all alerts', async () => {
+test('a window can be grouped by other labels, and counts the labels of all alerts', async () => {
   const { get } = await withManyAlerts()
   const { window, alerts } = await get('window=500&group_by=team&labels=true')
   expect(alerts).toHaveLength(11)
@@ -90,7 +90,7 @@ test('it can be grouped by other labels, and counts the labels of all alerts', a
   expect((await get('window=500&group_by=')).window).toMatchObject({ groups: 1, regrouped: { '[]': { more: 5093 } } })
 })
 
-test('its numbers follow new alerts and silences', async () => {
+test("a window's numbers follow new alerts and silences", async () => {
   const { get, server, clock } = await withManyAlerts()
   const states = async () => (await get('window=1&filter=alertname="Many1"')).window?.states
   expect(await states()).toMatchObject({ active: 1700, silenced: 0 })

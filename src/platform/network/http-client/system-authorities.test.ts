@@ -45,7 +45,7 @@ test('HTTPS trusts the authorities in all directories of SSL_CERT_DIR', async ()
   expect(await send(other.url)).toMatchObject({ status: 200 })
 })
 
-test('email trusts them too', async () => {
+test('email trusts the authorities in SSL_CERT_FILE', async () => {
   const { one, other } = await certifiedServers()
   const files = await fixture.files()
   const file = await files.write('ca.pem', one.authority)

@@ -66,6 +66,8 @@ export default defineConfig({
     // Node.js runs the sources as they are, which is faster.
     experimental: { viteModuleRunner: false },
     setupFiles: ['test/support/fail-on-bugs.ts'],
+    // By default, a `$name` in a test's title is cut after 40 characters.
+    taskTitleValueFormatTruncate: 140,
     expect: { poll: { timeout: 30_000 } },
     reporters: [new ProgressReporter(), ...(report === undefined ? [] : ['json'])],
     ...(report !== undefined && { outputFile: { json: report } }),

@@ -11,6 +11,6 @@ test.each([
   ['x', undefined],
   ['matchers', undefined],
   ['y'.repeat(100_000), undefined],
-])('%.20s → %s', (name, expected) => {
+])('the name nearest to $0 is $1', (name, expected) => {
   expect(nearestName(name, known)).toBe(expected)
 })

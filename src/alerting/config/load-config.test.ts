@@ -71,7 +71,7 @@ describe('certificates', () => {
     'cert_file: ca.pem, key_file: first.key',
     'min_version: TLS12, max_version: TLS12',
     `ca: ${JSON.stringify(first.cert)}`,
-  ])('are valid: %.40s', async (options) => {
+  ])('are valid: $0', async (options) => {
     await expect(
       loadConfig(await write('am.yml', withTls(options)), { clock, mode: 'fallback' }),
     ).resolves.toBeDefined()

@@ -77,7 +77,7 @@ test.each([
   [{ hasUnanswered: false }, /wait of a group runs only/],
   [{ alerts: sound.alerts.map((each) => ({ ...each, isUnanswered: false })) }, /wait of an alert runs only/],
   [{ wait: { ...sound.wait, since: at(2) } }, /at least as long/],
-])('a broken invariant is named: %#', (fault, expected) => {
+])('a broken invariant is named: $1', (fault, expected) => {
   expect(brokenInvariant({ ...sound, ...fault })).toMatch(expected)
 })
 

@@ -66,7 +66,7 @@ test.each([
 test.each([
   [{ 'www-authenticate': 'Bearer error="invalid_token"' }, '', 'Bearer error="invalid_token"'],
   [{}, `<!DOCTYPE html><style>${'a{b:c}'.repeat(500)}</style><h1>Blocked</h1>\n<p>by rule 7</p>`, 'Blocked by rule 7'],
-])('the reason is found in %j %.30s', (headers, body, reason) => {
+])('the reason is found in $0 $1', (headers, body, reason) => {
   expect(classifyByStatus()({ status: 401, headers, body })).toMatchObject({
     error: `unexpected status code 401: ${reason}`,
   })

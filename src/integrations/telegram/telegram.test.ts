@@ -46,7 +46,7 @@ test.each([
     `<a href="http://${'u'.repeat(5000)}">${'&lt;'.repeat(4096)}</a>`,
     `<a href="http://${'u'.repeat(5000)}">${'&lt;'.repeat(4096)}</a>`,
   ],
-])('a message with parse_mode %s: %.30s', async (mode, message, text) => {
+])('a message with parse_mode $0: $1', async (mode, message, text) => {
   const entry = `{bot_token: t, chat_id: 1, parse_mode: ${mode}, message: ${JSON.stringify(message)}}`
   expect((await sent(entry)).body).toMatchObject({ text })
 })

@@ -12,7 +12,7 @@ test.each([
   ['x'.repeat(7440), `${'x'.repeat(7436)}…`],
   // This text is within the limit in characters, but not in bytes. Alertmanager panics in this case.
   ['ä'.repeat(4000), `${'ä'.repeat(3718)}…`],
-])('the message %.20s', async (message, markdown) => {
+])('the message $0', async (message, markdown) => {
   const webex = createFakeVendor({ vendor, entry: `{room_id: r, message: ${JSON.stringify(message)}, ${http}}` })
   expect(await webex.send()).toEqual({ sent: true })
   expect(webex.requests).toMatchObject([{ url: 'https://webexapis.com/v1/messages' }])

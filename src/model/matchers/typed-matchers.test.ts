@@ -43,7 +43,7 @@ test.each([
   ['job="node" db', /expected a matcher/],
   ['=db', /expected a matcher/],
   [`a=${' '.repeat(30_000)}b`, /more than/],
-])('is refused: %.20j', (text, message) => {
+])('is refused: $0', (text, message) => {
   expect(() => read(text)).toThrow(message)
 })
 

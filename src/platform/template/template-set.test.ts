@@ -218,7 +218,7 @@ describe('an endless template', () => {
     ],
     ['{{ $x := list }}{{ range 1000000 }}{{ $x = append $x 1 }}{{ end }}', 'exceeded maximum number of steps'],
     ['{{ $x := list }}{{ range 200000 }}{{ $x = list $x }}{{ end }}{{ $x }}', 'exceeded maximum depth or size'],
-  ])('%.80s', bulk, (text, message) => {
+  ])('$0', bulk, (text, message) => {
     expect(failure(() => rendered(text)).message).toContain(message)
   })
 })

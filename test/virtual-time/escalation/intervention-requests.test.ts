@@ -67,7 +67,7 @@ test.each([
   [{ endsAt: '2001-01-01T00:00:00Z' }, 400, 'in the future'],
   [{ endsAt: 5 }, 400, 'in the future'],
   [{ group: true }, 400, 'needs endsAt'],
-])('the invalid acknowledgement %# is refused', async (fields, status, message) => {
+])('an invalid acknowledgement is refused with $1: $2', async (fields, status, message) => {
   expect(await server.send(`POST ${path}`, as('dba'), { ...valid, ...fields })).toMatchObject({
     status,
     text: expect.stringContaining(message),

@@ -78,7 +78,7 @@ test.each([
   ['db', () => ({ comment: 'OPS-1'.repeat(1000) }), 'the comment has more than 4096 characters'],
   ['d.+', () => ({}), 'the silence needs a matcher like team="a" or team=~"a|b"'],
   ['db|web', () => ({}), 'the silence matches 3 of 4 firing alerts, more than 50%'],
-])('the policy refuses silence %#, even with a reason', async (team, fields, message) => {
+])('the policy refuses a silence, even with a reason: $2', async (team, fields, message) => {
   const refused = await post('oncall', team, { ...fields(), annotations: { policy_override: 'please' } })
   expect([refused.status, refused.json()]).toEqual([400, `refused by the silence policy: ${message}`])
 })

@@ -212,7 +212,7 @@ for (const [name, definition] of named(overHttp))
       '<a>',
       '\u0000',
       '['.repeat(60_000),
-    ])('throws no exception for the response %.50s', async (body) => {
+    ])('throws no exception for the response $0', async (body) => {
       for (const status of [200, 400, 500])
         expect(await send(definition, { network: respondingWith({ status, body }) })).toHaveProperty('sent')
     })

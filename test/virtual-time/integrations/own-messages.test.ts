@@ -17,17 +17,17 @@ test("a shift's reminder is a readable mail, without a button for a silence", as
   expect(html).not.toMatch(/firing|silence/i)
 })
 
-test("a user's own templates apply to it", async () => {
+test("a user's own templates apply to a shift's reminder", async () => {
   const mail = await mailOf({ headers: { Subject: '{{ .CommonLabels.alertname }}' }, html: 'own' })
   expect([mail.subject, mail.html?.trim()]).toEqual(['ShiftBeginning', 'own'])
 })
 
-test('it is blue in a chat', async () => {
+test("a shift's reminder is blue in a chat", async () => {
   const { json } = await sendWithExample('slack', reminder)
   expect(json.attachments[0]).toMatchObject({ title: expect.stringMatching(/^day-shift is on call/), color: '#1a5fb4' })
 })
 
-test.each(['webhook', 'incidentio'])('its JSON for %s has no additional fields', async (name) => {
+test.each(['webhook', 'incidentio'])("a shift's reminder adds no fields to the JSON for %s", async (name) => {
   expect((await sendWithExample(name, reminder)).json).not.toHaveProperty('title')
 })
 

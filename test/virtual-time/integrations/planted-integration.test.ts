@@ -23,7 +23,7 @@ const { receiverReference } = await import('../../../scripts/generate/receiver-r
 
 const file = { file: 'alertmanager.yml', mode: 'fallback' } as const
 
-test('the configuration accepts its section, and its keys in global', () => {
+test('the configuration accepts the section of a new integration, and its keys in global', () => {
   const { receivers, original } = parseConfig(
     `global: {planted_url: "http://global.example"}\n${plantedExample.replace('url: https://planted.example/, ', '')}`,
     file,
@@ -36,20 +36,20 @@ test('the configuration accepts its section, and its keys in global', () => {
   expect(original()).toContain('    key: <secret>\n    text: \'{{ template "__subject" . }}\'\n')
 })
 
-test('the configuration rejects an unknown key in its section', () => {
+test('the configuration rejects an unknown key in the section of a new integration', () => {
   expect(() => parseConfig(plantedExample.replace('key:', 'kay:'), file)).toThrow(
     'alertmanager.yml:5:41: unknown key "kay" in a planted integration',
   )
 })
 
-test('the reference documents it', () => {
+test('the reference documents a new integration', () => {
   const page = receiverReference()
   expect(page).toContain('[planted](#planted_configs)')
   expect(page).toContain('| `text` | template | `{{ template "__subject" . }}` | The text. |\n')
   expect(configReference()).toContain('| `planted_url` | URL |  | The URL of the planted service. |\n')
 })
 
-test('the JSON schema contains it', () => {
+test('the JSON schema contains a new integration', () => {
   const schema = new JsonSchemaValidator(configJsonSchema())
   const config = (key: string) => ({ receivers: [{ name: 'planted', planted_configs: [{ [key]: 'x' }] }] })
   expect(schema.validate(config('key'))).toEqual([])

@@ -95,7 +95,7 @@ const media: readonly [string, object, (sent: Sent) => string, typeof plain][] =
   ['wechat', { message_type: 'markdown' }, ({ json }) => json.markdown.content.replaceAll('`', ''), plain],
 ]
 
-test('every integration is among them', () => {
+test('every integration has a row in the table of markups', () => {
   expect(new Set(media.map(([name]) => name))).toEqual(new Set(integrations.map(({ name }) => name)))
 })
 

@@ -635,6 +635,16 @@ describe('the back-off', () => {
     expect(attempts).toEqual(['0 db-1', '0 db-1 db-2'])
   })
 
+  test('starts from half a second again after a success', async () => {
+    const { clock, flush, attempts, answer } = setUpLoops([failed, failed, 'hangs', failed])
+    void flush([db1])
+    await clock.advance(2000)
+    void flush([db1, db2])
+    await answer(accepted)
+    await clock.advance(2000)
+    expect(attempts).toEqual(['0 db-1', '0.5 db-1', '1.25 db-1', '2 db-1 db-2', '2.5 db-1 db-2'])
+  })
+
   test('does not begin if the group has ended during the attempt', async () => {
     const { clock, loops, group, flush, answer } = setUpLoops(['hangs'])
     void flush([db1])

@@ -16,8 +16,8 @@ test.each([0, 50, 100, 150, 200, 300, 500])(
     await using child = startRouterProcess('tocsin', { configFile, directory: scratch.path, port })
     await sleep(delay)
     child.signal('SIGTERM')
-    // The signal kills Node.js before it has started. Later, main.ts handles it until the program is loaded, and then the
-    // server.
+    // The signal kills Node.js before it has started. Later, main.ts handles it until the program is loaded, and then
+    // the server.
     expect([
       { code: null, signal: 'SIGTERM' },
       { code: 143, signal: null },

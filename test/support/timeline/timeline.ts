@@ -1,6 +1,29 @@
-// Tests as timelines in virtual time: what happens when, and what the receivers are sent.
+// Tests as timelines: what happens when, and what the receivers get. The whole server runs inside the test, in virtual
+// time.
 //
-//   await timeline(config()).at('0s', post('A')).until('1h').sends('30s /a first notification: A')
+//   await timeline(config({ route: defaultTimings }))
+//     .at('0s', post('A', 'B'))
+//     .at('1m', post(resolved('B')))
+//     .every('2m', { from: '2m', to: '10m' }, post('A'))
+//     .until('10m')
+//     .sends('30s /a first notification: A B', '5m30s /a some alerts resolved: A -B')
+//
+// Times such as `5m30s` count from the start of the timeline, which is noon UTC on Monday, 5 January 2026.
+//
+// `config` and the actions (`post`, `silence`, `reload`, `crash` and others) are in timeline-words.ts. The root route
+// sends to a webhook receiver named `a`. Without `defaultTimings`, its group_wait is 1s and its group_interval 2s.
+// `post('A')` posts an alert with the alertname A, which times out after five minutes unless it is posted again.
+// `fire('A')` in intervention-words.ts posts one that fires until it is resolved.
+//
+// Each expected line is one request to a receiver, such as `5m30s /a some alerts resolved: A -B`:
+//
+//   5m30s                  when the request arrives
+//   /a                     the path of the webhook, which by default is the receiver's name
+//   some alerts resolved   the `notification_reason` in the payload
+//   A -B                   the alerts: A is firing, and B has resolved. `A@db-1` is A with the label instance="db-1"
+//
+// A failed request ends with the receiver's response, such as `(503)` or `(hung)`. `(503, again and again)` stands for
+// a request and its retries.
 
 import { expect } from 'vitest'
 import type { WireExplanation } from '../../../src/features/explain/schema.ts'

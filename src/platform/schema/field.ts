@@ -85,7 +85,7 @@ export interface Member<T> {
   readonly deprecated?: string
   /**
    * True for a key that only Tocsin has. It is printed as a comment, because amtool refuses a configuration with
-   * unknown keys.
+   * unknown keys. It is not printed at all while it has its default value.
    */
   readonly isExtension?: boolean
 }

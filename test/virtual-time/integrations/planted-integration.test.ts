@@ -1,5 +1,4 @@
-// A new integration needs only one more line in the registry: configuration, documentation and JSON schema derive from
-// it.
+// The configuration, the documentation and the JSON schema derive from the registry, so they include a new integration.
 
 import { afterAll, expect, test, vi } from 'vitest'
 import { plantedExample } from './planted/planted.ts'
@@ -31,9 +30,15 @@ test('the configuration accepts the section of a new integration, and its keys i
   expect(receivers[0]?.integrations).toMatchObject([
     { name: 'planted', index: 0, sendResolved: false, config: { url: 'http://global.example' } },
   ])
-  expect(original()).toContain('  planted_url: http://global.example\n')
+  expect(original()).toContain('  # planted_url: http://global.example\n')
   expect(original()).toContain('  planted_configs:\n  - send_resolved: false\n')
   expect(original()).toContain('    key: <secret>\n    text: \'{{ template "__subject" . }}\'\n')
+})
+
+test("a new integration's default in global applies, but is not printed", () => {
+  const { receivers, original } = parseConfig(plantedExample.replace('url: https://planted.example/, ', ''), file)
+  expect(receivers[0]?.integrations).toMatchObject([{ config: { url: 'https://api.example/' } }])
+  expect(original()).not.toContain('planted_url')
 })
 
 test('the configuration rejects an unknown key in the section of a new integration', () => {
@@ -46,7 +51,9 @@ test('the reference documents a new integration', () => {
   const page = receiverReference()
   expect(page).toContain('[planted](#planted_configs)')
   expect(page).toContain('| `text` | template | `{{ template "__subject" . }}` | The text. |\n')
-  expect(configReference()).toContain('| `planted_url` | URL |  | The URL of the planted service. |\n')
+  expect(configReference()).toContain(
+    '| `planted_url` | URL | `https://api.example/` | The URL of the planted service. **Tocsin only.** |\n',
+  )
 })
 
 test('the JSON schema contains a new integration', () => {

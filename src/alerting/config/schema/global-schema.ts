@@ -30,7 +30,10 @@ const ownMembers = {
   ...messageStyleMembers,
 } as const
 
-/** The order in which Alertmanager prints the keys. Keys that are not in this list come last. */
+/**
+ * The order in which Alertmanager prints the keys. An integration's key that is not in this list counts as one that
+ * only Tocsin has, and comes last.
+ */
 const printedOrder: readonly string[] = [
   ...Object.keys(ownMembers),
   'jira_api_url',
@@ -114,5 +117,8 @@ function typed(value: Decoded<Members>): GlobalConfig {
 function inPrintedOrder(all: Members): Members {
   const indexOf = (key: string): number =>
     printedOrder.includes(key) ? printedOrder.indexOf(key) : printedOrder.length
-  return Object.fromEntries(Object.entries(all).sort(([a], [b]) => indexOf(a) - indexOf(b)))
+  const sorted = Object.entries(all).sort(([a], [b]) => indexOf(a) - indexOf(b))
+  return Object.fromEntries(
+    sorted.map(([key, each]) => [key, printedOrder.includes(key) ? each : { ...each, isExtension: true }]),
+  )
 }

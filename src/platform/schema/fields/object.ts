@@ -129,6 +129,7 @@ class ObjectField<M extends Members, T> implements Field<T> {
     for (const [key, { member, property }] of this.#properties) {
       const item = decoded[property]
       if (!member.always && member.field.isZero(item)) continue
+      if (member.isExtension && item === member.initial) continue
       entries.push({ key, value: member.field.encode(item), flow: member.flow, isExtension: member.isExtension })
     }
     return { kind: 'struct', entries }

@@ -25,7 +25,7 @@ export const planted = defineIntegration({
   name: 'planted',
   key: 'planted_configs',
   config: plantedConfig,
-  globals: { planted_url: member(httpUrl, 'The URL of the planted service.') },
+  globals: { planted_url: member(httpUrl, 'The URL of the planted service.', { initial: 'https://api.example/' }) },
   inherit: (config, globals) => ({ ...config, url: config.url ?? globals.plantedUrl }),
   ...overHttp({
     name: 'planted',

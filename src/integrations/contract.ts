@@ -1,6 +1,6 @@
 // The types that describe an integration. An integration is a folder with a schema and a call of defineIntegration. To
-// add one, copy a small neighbour such as webex/, and add a line to registry.ts. Configuration, documentation and
-// metrics are derived from the registry.
+// add one, follow "Add an integration" in docs/CONTRIBUTING.md. Configuration, documentation and metrics are derived
+// from the list in registry.ts.
 
 import type { Deferral, Delivery, DeliveryData, DeliveryProblem, FailureReason } from '../model/notification.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'

@@ -1,4 +1,4 @@
-// The list of all integrations. To add a vendor, add a line to the list.
+// The list of all integrations. docs/CONTRIBUTING.md says how to add one.
 
 import type { IntegrationDefinition } from './contract.ts'
 import { discord } from './discord/discord.ts'

@@ -1,5 +1,6 @@
-// Alerts for the tests of src/alerting, described by a name and times of day. An alert starts at 09:00 unless a test
-// gives another time. In a list of names such as `A -B`, A is firing and B has resolved.
+// Alerts for the tests of src/alerting, described by a name and by times of day (times-of-day.ts). By default, an alert
+// starts at 09:00, and a posted one when it is posted. In a list of names such as `A -B`, A is firing and B has
+// resolved. As in timelines, `A@db-1` is the alert A with the label instance="db-1".
 
 import { type Alert, isResolvedAt } from '../../src/model/alert.ts'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
@@ -8,9 +9,9 @@ import { timestampOf } from '../../src/model/time/timestamp.ts'
 import { sampleAlert } from './delivery.ts'
 import { at } from './times-of-day.ts'
 
-/** @param name the alertname, and optionally the instance: `DiskFull` or `DiskFull db-1` */
+/** Returns the labels for a name such as `DiskFull` or `DiskFull@db-1`. */
 export function labelsOf(name: string): LabelSet {
-  const [alertname = '', instance] = name.split(' ')
+  const [alertname = '', instance] = name.split('@')
   return LabelSet.fromRecord({ alertname, ...(instance && { instance }) })
 }
 
@@ -35,7 +36,11 @@ export function alertsOf(names: string): readonly Alert[] {
 
 /** The reverse of `alertsOf`. By default, any alert with an end before midnight counts as resolved. */
 export function namesOf(alerts: Iterable<Alert>, now: Instant = at('24:00')): string {
-  return Array.from(alerts, (alert) => (isResolvedAt(alert, now) ? '-' : '') + alert.labels.get('alertname')).join(' ')
+  return Array.from(alerts, (alert) => (isResolvedAt(alert, now) ? '-' : '') + nameOf(alert.labels)).join(' ')
+}
+
+function nameOf(labels: LabelSet): string {
+  return labels.get('alertname') + (labels.has('instance') ? `@${labels.get('instance')}` : '')
 }
 
 export interface Post {

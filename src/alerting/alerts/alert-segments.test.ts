@@ -91,7 +91,7 @@ test('an extended alert keeps the end that its client has posted', () => {
 
 test('alerts that were resent together share one entry and its times', () => {
   const patches = ['03:00', '03:00', '03:01'].map((time, n) => {
-    const { labels, endsAt, updatedAt } = postedAt(time, { name: `DiskFull db-${n}` })
+    const { labels, endsAt, updatedAt } = postedAt(time, { name: `DiskFull@db-${n}` })
     return { key: labels.fingerprint, fields: { endsAt, updatedAt } }
   })
   const stored = encode({ rows: [], patches, deleted: [] })

@@ -187,7 +187,7 @@ describe('after a reboot from 03:00 to 03:02', () => {
 
   test('a new alert among unconfirmed ones waits only for group_wait', async () => {
     const { post, runUntil, flushes } = await rebooted('DiskFull')
-    await post('03:06', { name: 'DiskFull db-2', starts: '03:06' })
+    await post('03:06', { name: 'DiskFull@db-2', starts: '03:06' })
     await runUntil('03:09')
     expect(flushes.DiskFull).toEqual(['03:05', '03:06:30'])
   })
@@ -300,11 +300,11 @@ describe('a rejected post', () => {
 
   test('lets other posts in while it checks many alerts, and does not undo them', async () => {
     const { alerts, unconfirmed, runUntil, end } = await running()
-    await alerts.put(Array.from({ length: 502 }, (_, n) => postedAt('03:00', { name: `DiskFull ${n}` })))
+    await alerts.put(Array.from({ length: 502 }, (_, n) => postedAt('03:00', { name: `DiskFull@${n}` })))
     await runUntil('03:02')
     const checked = unconfirmed.rejected()
-    expect(end('DiskFull 500')).toBe('03:04')
-    await Promise.all([alerts.put([postedAt('03:02', { name: 'DiskFull 501', ends: '03:02' })]), checked])
-    expect([end('DiskFull 500'), end('DiskFull 501')]).toEqual(['03:05', '03:02'])
+    expect(end('DiskFull@500')).toBe('03:04')
+    await Promise.all([alerts.put([postedAt('03:02', { name: 'DiskFull@501', ends: '03:02' })]), checked])
+    expect([end('DiskFull@500'), end('DiskFull@501')]).toEqual(['03:05', '03:02'])
   })
 })

@@ -10,8 +10,8 @@
 //
 // Times such as `5m30s` count from the start of the timeline, which is noon UTC on Monday, 5 January 2026.
 //
-// `config` and the actions (`post`, `silence`, `reload`, `crash` and others) are in timeline-words.ts. The root route
-// sends to a webhook receiver named `a`. Without `defaultTimings`, its group_wait is 1s and its group_interval 2s.
+// The other names in the example, and further actions such as `silence` and `crash`, are in timeline-words.ts. The root
+// route sends to a webhook named `a`. Without `defaultTimings`, its group_wait is 1s and its group_interval 2s.
 // `post('A')` posts an alert with the alertname A, which times out after five minutes unless it is posted again.
 // `fire('A')` in intervention-words.ts posts one that fires until it is resolved.
 //

@@ -9,8 +9,14 @@ import { ManualClock } from '../manual-clock.ts'
 import { defaultRenderers } from './default-renderers.ts'
 import { decodeExample, exampleEntry, exampleText } from './integration-example.ts'
 
-const bytes = (text: string) => Buffer.byteLength(text)
-const points = (text: string) => [...text].length
+const bytes = (text: string | undefined) => Buffer.byteLength(present(text))
+const points = (text: string | undefined) => [...present(text)].length
+
+/** A mistyped field must not pass as a short text. */
+function present(text: string | undefined): string {
+  if (text === undefined) throw new Error('the request has no such field')
+  return text
+}
 
 interface Sent {
   readonly body: string
@@ -46,8 +52,8 @@ const sizes: Readonly<Record<string, (sent: Sent) => number[][]>> = {
     [points(json.payload.summary), 1024],
   ],
   pushover: ({ form }) => [
-    [points(String(form.message)), 1024],
-    [points(String(form.title)), 250],
+    [points(form.message), 1024],
+    [points(form.title), 250],
   ],
   rocketchat: ({ json }) => [
     [json.text?.length, 5000],

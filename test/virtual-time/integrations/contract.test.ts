@@ -3,6 +3,7 @@
 
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { missingLinks } from '../../../src/alerting/config/checks/acknowledge-links.ts'
 import { loadConfig } from '../../../src/alerting/config/load-config.ts'
 import { type IntegrationDefinition, IntegrationError, type SendResult } from '../../../src/integrations/contract.ts'
 import { bindIntegration } from '../../../src/integrations/integration.ts'
@@ -10,6 +11,7 @@ import { integrations } from '../../../src/integrations/registry.ts'
 import { SystemClock } from '../../../src/platform/event-loop/clock.ts'
 import { HttpNetwork } from '../../../src/platform/network/http-client/http-network.ts'
 import type { HttpRequest, HttpResponse, Network } from '../../../src/platform/network/network.ts'
+import { TemplateSet } from '../../../src/platform/template/template-set.ts'
 import { deliveredAlert, deliveryOf } from '../../support/delivery.ts'
 import { bareContext } from '../../support/integrations/bare-context.ts'
 import { defaultRenderers } from '../../support/integrations/default-renderers.ts'
@@ -146,6 +148,15 @@ describe.each(named(all))('the schema of %s', (name, definition) => {
     ])
   })
 
+  test('has the option that the advice about a missing acknowledgement link names', () => {
+    const receiver = { acknowledgeLinks: true, integrations: [{ name, index: 0, sendResolved: true, config: {} }] }
+    for (const { hint } of missingLinks(receiver as never, { templateSet: new TemplateSet() }, 0)) {
+      const option = /^Add this to its (\w+):/.exec(hint ?? '')?.[1]
+      // An integration without a row in the table gets advice about "its message".
+      expect(['message', ...Object.keys(membersOf(definition.config))]).toContain(option)
+    }
+  })
+
   test('decodes send_resolved', () => {
     const { send_resolved: _, ...entry } = entryOf(definition)
     expect(decodeExample(definition, entry).entry.sendResolved).toBe(
@@ -212,7 +223,7 @@ for (const [name, definition] of named(overHttp))
       '<a>',
       '\u0000',
       '['.repeat(60_000),
-    ])('throws no exception for the response $0', async (body) => {
+    ])('throws no exception for the response %o', async (body) => {
       for (const status of [200, 400, 500])
         expect(await send(definition, { network: respondingWith({ status, body }) })).toHaveProperty('sent')
     })

@@ -91,10 +91,14 @@ function filled({ shape }: Field<unknown>, path: string, templateAt: (path: stri
   }
 }
 
-/** Destinations, and Jira's labels, have tests of their own below. A Slack button with a URL ignores the last three. */
+/**
+ * The options that are rendered with `render.strict`, such as destinations. They and Jira's labels have tests of their
+ * own below. A Slack button with a URL ignores the last three.
+ */
 const skipped =
   /^(?:http_config|api_url|to|from|channel|room_id|routing_key|responders|project|issue_type|device|to_\w+|agent_id|corp_id|topic_arn|target_arn|phone_number|labels|name|confirm)$/
 
+/** The options that get the built-in text if their template fails. All others become empty. */
 const texts =
   /(?:^|\.)(?:title|summary|description|message|message_text|text|html|Subject|subject|content|pretext|fallback|footer|card|note|entity|class|component|group|entity_display_name|state_message|own)$|fields\.value$/
 
@@ -124,9 +128,10 @@ describe.each(forPeople.map((definition) => [definition.name, definition] as con
   test.each(paths)('%s is repaired, and the other fields are unchanged', async (path) => {
     const { result, sent } = await send(definition, optionsWith(path, failing), [alert()])
     const reference = await send(definition, optionsWith(path, repairOf(path)), [alert()])
-    expect(sent).toEqual(reference.sent)
-    expect(sent).not.toEqual([])
-    expect(reference.result).not.toHaveProperty('problems')
+    const advice = `if ${path} is a destination, add it to \`skipped\` in this file; if it is a text, to \`texts\``
+    expect(sent, advice).toEqual(reference.sent)
+    expect(sent, advice).not.toEqual([])
+    expect(reference.result, advice).not.toHaveProperty('problems')
     // A Slack button with a URL has no value.
     if (`${name} ${path}` === 'slack actions.value') return
     const error = expect.stringMatching(/^the template of .* failed: .*Nothing/)

@@ -105,7 +105,7 @@ for (const count of [1, 3, 500])
       const sent = await sendWithExample(name, delivery(count), options)
       expect([sent.result.sent, sent.exceeded]).toEqual([true, []])
       const { text, formats, links } = read(textOf(sent))
-      for (const part of ['新主机', '磁盘已满']) expect(text).toContain(part)
+      for (const part of ['新主机', '磁盘已满']) expect(text, 'the text that its row in `media` finds').toContain(part)
       expect(name === 'email' ? decodedMail(sent) : textOf(sent).replaceAll('\\', '')).toContain(acknowledgeURL)
       // Only Tocsin's own headings are bold.
       expect(formats.filter((format) => !/^(?:bold|strong)/i.test(format))).toEqual([])

@@ -7,7 +7,10 @@ export function define(name: string, body: string): string {
   return `{{ define "${name}" }}${body}{{ end }}\n`
 }
 
-/** Defines a default text, which `message_style: readable` replaces by one of Tocsin's templates. */
+/**
+ * Defines a default text, which `message_style: readable` replaces by one of Tocsin's templates.
+ * @param readable that template: `text` for a field beside a title, and `message` for one that must include the title
+ */
 export function defineText(name: string, readable: 'title' | 'text' | 'message' | 'mail', body: string): string {
   return define(name, `{{ if .IsReadable }}${call(`tocsin.${readable}`)}{{ else }}${body}{{ end }}`)
 }

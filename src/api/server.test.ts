@@ -157,7 +157,7 @@ describe('management', () => {
     expect((await server.inject({ method: 'POST', url: '/-/reload', headers })).statusCode).toBe(status)
   })
 
-  test('not ready yet', async () => {
+  test('a server that is not ready yet is still healthy', async () => {
     const { server } = apiFixture({ deps: { ready: () => false } })
     expect((await server.inject('/-/ready')).statusCode).toBe(503)
     expect((await server.inject('/-/healthy')).statusCode).toBe(200)

@@ -34,20 +34,20 @@ function withTls(options: string, route = 'team'): string {
 }
 
 describe('files', () => {
-  test('in UTF-8 and UTF-16', async () => {
+  test('in UTF-8 and UTF-16 are read', async () => {
     for (const content of [base, `\ufeff${base}`, Buffer.from(`\ufeff${base}`, 'utf16le')]) {
       const config = await loadConfig(await write('am.yml', content), { clock, mode: 'fallback' })
       expect(config.route.receiver).toBe('team')
     }
   })
 
-  test('that do not exist', async () => {
+  test('that do not exist are refused', async () => {
     expect((await refusal(join(directory, 'nowhere.yml'))).problems[0]?.message).toMatch(
       /cannot read this file: ENOENT/,
     )
   })
 
-  test('that are not UTF-8', async () => {
+  test('that are not UTF-8 are refused, with the position', async () => {
     const file = await write('am.yml', Buffer.from('route:\r\n  receiver: büro', 'latin1'))
     expect((await refusal(file)).problems).toMatchObject([
       { file, line: 2, column: 14, message: 'this file is not UTF-8' },

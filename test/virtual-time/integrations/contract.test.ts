@@ -208,7 +208,7 @@ for (const [name, definition] of named(overHttp))
       )
     })
 
-    test.each([
+    const oddBodies = [
       '',
       'no',
       'null',
@@ -223,7 +223,9 @@ for (const [name, definition] of named(overHttp))
       '<a>',
       '\u0000',
       '['.repeat(60_000),
-    ])('throws no exception for the response %o', async (body) => {
+    ]
+
+    test.each(oddBodies.map((body) => [JSON.stringify(body), body]))('throws no exception for $0', async (_, body) => {
       for (const status of [200, 400, 500])
         expect(await send(definition, { network: respondingWith({ status, body }) })).toHaveProperty('sent')
     })

@@ -17,7 +17,7 @@ async function preview(integrations: object, name = 'team') {
   return { ...outcome, page: readFileSync(page, 'utf8') }
 }
 
-test('it begins with the case that breaks a template', async () => {
+test('a preview begins with the case that breaks a template', async () => {
   const { stdout, code } = await preview(slack('{{ .CommonAnnotations.summary }}'))
   expect([code, ...(stdout.match(/^==.*|\.text: .*|sends no.*/gm) ?? [])]).toEqual([
     0,

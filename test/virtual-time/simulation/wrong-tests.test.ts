@@ -139,7 +139,7 @@ test.each<[message: string, ...keys: string[]]>([
   ['is not a wildcard', `silences: [{ matchers: ['alertname=~"Di*"'] }]`, pages],
   ['combines the name and value of a message field', "expect_none: [{ contains: ['severity: error'] }]"],
   ['would refuse this silence', `silences: [{ matchers: ['team=~".*"'] }]`, 'expect_nothing_else: true'],
-])('%s: %s', async (message, ...keys) => {
+])('a wrong test is reported with "%s": %s', async (message, ...keys) => {
   const { code, output } = await runFolder({ 'wrong.yml': fileWith(...keys) })
   expect(output.split('\n').filter((line) => /wrong\.yml:4:/.test(line))).toContainEqual(
     expect.stringContaining(message),

@@ -161,7 +161,7 @@ test('environment variables are expanded, and refused in web', () => {
   expect(refusal(`web:\n  a: ${variable('A')}`, { A: 'a' })).toContain('not expanded in web')
 })
 
-test('its text without secrets has nothing of web, and can be decoded again', () => {
+test("an overlay's text without secrets has nothing of web, and can be decoded again", () => {
   const { overlay } = load('web:\n  basic_auth_users: { ada: hunter2 }\nreceivers: [{ name: pager, fallback: mail }]')
   const text = `${overlay?.textWithoutSecrets()}`
   expect(text).not.toContain('hunter2')

@@ -29,6 +29,8 @@ async function openList() {
       if (fault === 'none' || !String(url).includes('v1/groups')) return realFetch(url, init)
       const aborted = new Promise<never>((_, reject) => init?.signal?.addEventListener('abort', reject))
       const text = await (await realFetch(url, init)).text()
+      // A refresh may begin just before the test's alert arrives, and must not be the slow one.
+      if (fault === 'slow body' && !text.includes('Large')) return new Response(text)
       state.faults++
       if (fault === 'no headers') return aborted
       const parts = [text.slice(0, 10), text.slice(10)]
@@ -83,6 +85,8 @@ test('a body that arrives slowly is awaited', async () => {
   await list.awaitFaults(1)
   await list.page.clock.fastForward(46_000)
   await list.page.clock.fastForward(46_000)
+  // Had the page given up, its retry would need another 90 seconds.
   await list.page.getByRole('heading', { name: 'Large' }).waitFor()
-  expect(await list.state()).toBe('live')
+  // A jump of the clock times out any other request that happens to be under way, until that one is retried.
+  await expect.poll(list.state).toBe('live')
 })

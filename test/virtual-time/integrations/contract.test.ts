@@ -131,6 +131,20 @@ test.each(integrations.map(({ name }) => name))('the example of %s loads without
   expect(config.warnings).toEqual([])
 })
 
+test('the advice about a missing acknowledgement link names only options that exist', () => {
+  const advice = integrations.flatMap(({ name, config }) => {
+    // An entry without templates has no link. The check reads no other fields of a receiver.
+    const receiver = { acknowledgeLinks: true, integrations: [{ name, index: 0, config: {} }] } as never
+    return missingLinks(receiver, { templateSet: new TemplateSet() }, 0).map(({ hint = '' }) => {
+      const [, option = ''] = /^Add this to its (\w+):/.exec(hint) ?? []
+      return { name, option, exists: option in membersOf(config) }
+    })
+  })
+  expect(advice).toContainEqual({ name: 'slack', option: 'text', exists: true })
+  // An integration without a row in the table gets advice about "its message".
+  expect(advice.filter(({ option, exists }) => !exists && option !== 'message')).toEqual([])
+})
+
 describe.each(named(all))('the schema of %s', (name, definition) => {
   test('has a key of its name, and documents all members', () => {
     expect(definition.key).toBe(`${name}_configs`)
@@ -146,15 +160,6 @@ describe.each(named(all))('the schema of %s', (name, definition) => {
       2,
       lines + 1,
     ])
-  })
-
-  test('has the option that the advice about a missing acknowledgement link names', () => {
-    const receiver = { acknowledgeLinks: true, integrations: [{ name, index: 0, sendResolved: true, config: {} }] }
-    for (const { hint } of missingLinks(receiver as never, { templateSet: new TemplateSet() }, 0)) {
-      const option = /^Add this to its (\w+):/.exec(hint ?? '')?.[1]
-      // An integration without a row in the table gets advice about "its message".
-      expect(['message', ...Object.keys(membersOf(definition.config))]).toContain(option)
-    }
   })
 
   test('decodes send_resolved', () => {

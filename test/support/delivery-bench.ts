@@ -22,14 +22,12 @@ import { day, hour, type Instant, minute } from '../../src/model/time/instant.ts
 import { RecordStore } from '../../src/platform/records/record-store.ts'
 import { notificationWith } from './delivery.ts'
 import { ManualClock, settle } from './manual-clock.ts'
-import { namesOf } from './named-alerts.ts'
+import { nameOf, namesOf } from './named-alerts.ts'
 import { memoryStorage } from './storage/memory-storage.ts'
 import { at, timeOf } from './times-of-day.ts'
 
 export const forStep = (alert: Alert): Alert => withMarks(alert, { escalation: { from: 'first', after: minute } })
 export const webhookOf = (receiver: string, index = 0): IntegrationRef => ({ receiver, name: 'webhook', index })
-
-const nameOf = ({ labels }: Pick<Alert, 'labels'>): string => labels.get('alertname')
 
 /** The envelope of a digest of the receiver `team`. */
 export const digestAt = (dueAt: string, index = 0) => digestEnvelope(webhookOf('team', index), at(dueAt))

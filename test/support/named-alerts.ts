@@ -36,10 +36,11 @@ export function alertsOf(names: string): readonly Alert[] {
 
 /** The reverse of `alertsOf`. By default, any alert with an end before midnight counts as resolved. */
 export function namesOf(alerts: Iterable<Alert>, now: Instant = at('24:00')): string {
-  return Array.from(alerts, (alert) => (isResolvedAt(alert, now) ? '-' : '') + nameOf(alert.labels)).join(' ')
+  return Array.from(alerts, (alert) => (isResolvedAt(alert, now) ? '-' : '') + nameOf(alert)).join(' ')
 }
 
-function nameOf(labels: LabelSet): string {
+/** Returns the name of an alert, such as `DiskFull@db-1`. */
+export function nameOf({ labels }: Pick<Alert, 'labels'>): string {
   return labels.get('alertname') + (labels.has('instance') ? `@${labels.get('instance')}` : '')
 }
 

@@ -66,7 +66,7 @@ export function notificationMetrics({ sources, features }: NotificationMetricsOp
   })
   const incomplete = new Counter({
     name: 'tocsin_notifications_incomplete_total',
-    help: 'The total number of notifications that were sent without one of their recipients or fields. They also count as failed.',
+    help: 'The total number of notifications that were sent only in part. Unless the reason is templateError, they also count as failed.',
     labels: [...labels, 'reason'],
   })
   const requests = new Counter({
@@ -128,9 +128,11 @@ export function notificationMetrics({ sources, features }: NotificationMetricsOp
       },
       'notification sent': ({ integration, problem }) => {
         if (problem === undefined) return
-        // Alertmanager sends nothing in these cases and counts a failure, so the alerts that people have on that
-        // counter go on working.
-        for (const counter of [failures, incomplete]) counter.add(1, ...labelValues(integration), problem.reason)
+        const values = [...labelValues(integration), problem.reason]
+        incomplete.add(1, ...values)
+        // kube-prometheus pages on failures, which is right for a refused recipient. But the resolution of that page
+        // would use the same broken template, so counting a repair would page again and again.
+        if (problem.reason !== 'templateError') failures.add(1, ...values)
       },
       'notification failed': ({ integration, reason }) => failures.add(1, ...labelValues(integration), reason),
       'notification stopped': ({ reason, alerts }) => {

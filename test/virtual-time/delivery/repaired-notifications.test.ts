@@ -34,9 +34,10 @@ test.each(mistakes)('%j is sent once, without a fallback or a dead letter, and i
   expect(server.log.join('')).toContain(error)
   for (const page of ['history', 'receivers'])
     expect(JSON.stringify(await server.call('GET', `/api/tocsin/v1/${page}`))).toContain(error)
-  expect(await server.call('GET', '/metrics')).toContain(
-    'alertmanager_notifications_failed_total{integration="pagerduty",reason="templateError"} 1\n',
-  )
+  const metrics = await server.call('GET', '/metrics')
+  const labels = '{integration="pagerduty",reason="templateError"}'
+  expect(metrics).toContain(`tocsin_notifications_incomplete_total${labels} 1\n`)
+  expect(metrics).toContain(`alertmanager_notifications_failed_total${labels} 0\n`)
 })
 
 async function runTest(options: object, test: object) {

@@ -55,7 +55,7 @@ export async function opsgenieRequests(input: RequestInput<OpsgenieConfig>): Pro
       limit: descriptionLimit,
     },
   )
-  const priority = renderPriority(render, payload, { option: 'priority', template: config.priority, scale: priorities })
+  const priority = renderPriority(input, payload, { option: 'priority', template: config.priority, scale: priorities })
   const members = { alias, message, description, source, priority, details: details(config, payload, render) }
   const create = request('POST', 'v2/alerts', createAlertBody(config, render, members))
   if (!config.updateAlerts) return [create]

@@ -45,7 +45,7 @@ export async function pagerdutyRequest(input: RequestInput<PagerdutyConfig>): Pr
   const render = fieldRenderer(input, payload)
   const v1 = usesV1(config)
   const key = v1 ? await renderServiceKey(input, render) : await renderRoutingKey(input, render)
-  const event = { config, payload, render, key }
+  const event = { input, payload, render, key }
   return {
     method: 'POST',
     url: v1 ? v1URL : (config.url ?? ''),
@@ -60,7 +60,7 @@ export async function pagerdutyRequest(input: RequestInput<PagerdutyConfig>): Pr
 }
 
 interface Event {
-  readonly config: PagerdutyConfig
+  readonly input: RequestInput<PagerdutyConfig>
   readonly payload: Payload
   readonly render: FieldRenderer
   readonly key: string
@@ -71,7 +71,7 @@ type Details = Readonly<Record<string, JsonValue>>
 /** Returns the event with the given details. */
 type AddDetails = (details: Details) => JsonValue
 
-function v1Event({ config, payload, render, key }: Event): AddDetails {
+function v1Event({ input: { config }, payload, render, key }: Event): AddDetails {
   const isTrigger = payload.status === 'firing'
   // Only a trigger needs a description.
   const renderDescription = isTrigger ? render.required : render.text
@@ -91,7 +91,8 @@ function v1Event({ config, payload, render, key }: Event): AddDetails {
   return (details) => omitEmpty({ ...members, details }, ['event_action'])
 }
 
-function v2Event({ config, payload, render, key }: Event): AddDetails {
+function v2Event({ input, payload, render, key }: Event): AddDetails {
+  const { config } = input
   const images = config.images.map(({ src, alt, href }) => {
     return {
       src: render.optional('images', src),
@@ -121,7 +122,7 @@ function v2Event({ config, payload, render, key }: Event): AddDetails {
   const about = {
     summary: truncateRunes(renderRequired('description', config.description), maxDescriptionLength),
     source: renderRequired('source', config.source),
-    severity: renderPriority(render, payload, {
+    severity: renderPriority(input, payload, {
       option: 'severity',
       template: config.severity || 'error',
       scale: severities,
@@ -188,7 +189,7 @@ function minJsonSize(value: JsonValue): number {
  * Renders all texts and keys in the details, except the keys of the top level. Alertmanager does not render those
  * either.
  */
-function renderDetails({ config, payload, render }: Event): Details {
+function renderDetails({ input: { config }, payload, render }: Event): Details {
   const rendered: Record<string, JsonValue> = Object.create(null)
   for (const [name, value] of Object.entries(config.details)) {
     // Without quotes, the built-in text would be parsed as YAML.

@@ -34,7 +34,7 @@ const emergency = '2'
 
 /** Tocsin never makes a message an emergency on its own. */
 const priorities: PriorityScale = {
-  valid: ['-2', '-1', '0', '1', emergency, ''],
+  valid: [emergency, '1', '0', '-1', '-2', ''],
   byLevel: { critical: '1', warning: '0', other: '0', info: '-1' },
 }
 
@@ -90,7 +90,7 @@ export async function pushoverMessage(input: RequestInput<PushoverConfig>): Prom
   const message = config.html
     ? renderWithin({ ...input, render: input.renderHtml }, { ...payload, markup: markups.pushoverHtml }, field)
     : renderWithin(input, payload, field)
-  const priority = renderPriority(render, payload, { option: 'priority', template: config.priority, scale: priorities })
+  const priority = renderPriority(input, payload, { option: 'priority', template: config.priority, scale: priorities })
   const parameters: [string, string][] = [
     ['token', token],
     ['user', user],

@@ -4,23 +4,30 @@
 import { fires } from '../../model/message/outline.ts'
 import { oneLine } from '../../model/message/shorten.ts'
 import { type Severity, severityRank } from '../../model/severity.ts'
-import { type FieldRenderer, isEmpty, mayRepair, repairing } from './field-renderer.ts'
+import type { RequestInput } from '../contract.ts'
+import { isEmpty, mayRepair, repairing } from './field-renderer.ts'
+import { optionRenderer } from './option-renderer.ts'
 import type { Payload } from './payload.ts'
 
 /** The values of a service's severity or priority. */
 export interface PriorityScale {
+  /** The most urgent value comes first. */
   readonly valid: readonly string[]
   /** The value for each level of an alert. That of `other` is the service's default. */
   readonly byLevel: Readonly<Record<Severity, string>>
 }
 
-/** Renders an option. If its template fails or its value is invalid, the worst firing alert decides. */
+/**
+ * Renders an option. A template that prints a value for each alert gets the most urgent one among the firing alerts. If
+ * the template fails or prints anything else, the severity of the worst firing alert decides.
+ */
 export function renderPriority(
-  render: FieldRenderer,
+  input: RequestInput<unknown>,
   payload: Payload,
   { option, template, scale }: { readonly option: string; readonly template: string; readonly scale: PriorityScale },
 ): string {
-  const text = repairing(payload, () => render.strict(option, template))
+  const render = (data: Payload) => repairing(payload, () => optionRenderer(input, data)(option, template))
+  const text = render(payload)
   if (text === undefined) return priorityOfWorst(payload, scale)
   if (scale.valid.includes(text) || !mayRepair(payload)) return text
   const meant = spelledFor(scale, text)
@@ -29,7 +36,9 @@ export function renderPriority(
   const mistake = text.trim() === '' ? isEmpty : ` is ${JSON.stringify(oneLine(text, 40))}, not one of ${expected}`
   // A template that reads the firing alerts has no value for a resolution, and needs none.
   if (payload.status === 'firing') payload.reportMistake?.(option + mistake)
-  return priorityOfWorst(payload, scale)
+  const firing = payload.alerts.filter(({ status }) => status === 'firing')
+  const listed = firing.length === payload.alerts.length ? text : render({ ...payload, alerts: firing })
+  return mostUrgentIn(scale, listed ?? '') ?? priorityOfWorst(payload, scale)
 }
 
 /** Returns the value for the worst firing alert. A label such as `severity=P2` is kept if the service knows it. */
@@ -46,4 +55,13 @@ export function priorityOfWorst(payload: Payload, scale: PriorityScale): string 
 function spelledFor({ valid }: PriorityScale, text: string): string | undefined {
   const wanted = text.trim().toLowerCase()
   return valid.find((value) => value.toLowerCase() === wanted)
+}
+
+/** Returns `P2` for `P4P2` or `P4, P2`. Undefined unless the text consists only of the scale's values. */
+function mostUrgentIn({ valid }: PriorityScale, text: string): string | undefined {
+  const values = valid.filter(Boolean)
+  const anyValue = new RegExp(values.join('|'), 'gi')
+  if (/[^\s,]/.test(text.replace(anyValue, ''))) return undefined
+  const found = new Set(text.toLowerCase().match(anyValue))
+  return values.find((value) => found.has(value.toLowerCase()))
 }

@@ -42,7 +42,7 @@ export const victorops = defineIntegration({
 const maxMessageLength = 20_480
 
 const messageTypes: PriorityScale = {
-  valid: ['INFO', 'WARNING', 'CRITICAL'],
+  valid: ['CRITICAL', 'WARNING', 'INFO'],
   byLevel: { critical: 'CRITICAL', warning: 'WARNING', other: 'CRITICAL', info: 'INFO' },
 }
 

@@ -260,6 +260,9 @@ describe('a severity or priority', () => {
     return [(json.payload ?? (json || form))[option], 'problems' in result ? 'repaired' : 'as it is']
   }
 
+  const perAlert = (critical: string, other: string) =>
+    `{{ range .Alerts }}{{ if eq .Labels.severity "critical" }}${critical}{{ else }}${other}{{ end }}{{ end }}`
+
   test.each([
     ['pagerduty', common, ['warning', 'critical'], 'critical', 'repaired'],
     ['pagerduty', common, ['info', 'warning'], 'warning', 'repaired'],
@@ -270,6 +273,14 @@ describe('a severity or priority', () => {
     ['pagerduty', 'info', ['critical'], 'info', 'as it is'],
     ['pagerduty', 'Warning\n', ['critical'], 'warning', 'as it is'],
     ['opsgenie', '{{ range .Alerts }}P1{{ end }}', ['critical', 'critical'], 'P1', 'repaired'],
+    ['opsgenie', perAlert('P3', 'P4'), ['warning', 'warning'], 'P4', 'repaired'],
+    ['opsgenie', perAlert('P3', 'P4'), ['warning', 'critical', 'warning'], 'P3', 'repaired'],
+    ['opsgenie', perAlert(' p3,\n', ' p4,\n'), ['warning', 'warning'], 'P4', 'repaired'],
+    ['opsgenie', perAlert('high', 'P4'), ['warning', 'critical'], 'P1', 'repaired'],
+    ['opsgenie', 'P45', ['warning'], 'P2', 'repaired'],
+    ['pagerduty', perAlert('warning', 'info'), ['warning', 'critical'], 'warning', 'repaired'],
+    ['pushover', perAlert('0', '-1'), ['warning', 'warning'], '-1', 'repaired'],
+    ['pushover', perAlert('-1', '-2'), ['warning', 'critical'], '-1', 'repaired'],
     ['opsgenie', 'high', ['P5', 'P4'], 'P4', 'repaired'],
     ['opsgenie', common, ['odd'], 'P3', 'repaired'],
     ['opsgenie', common, ['warning', 'critical'], undefined, 'as it is'],
@@ -284,6 +295,7 @@ describe('a severity or priority', () => {
   test('does not follow a resolved alert', async () => {
     const [critical, warning] = hosts('critical', 'warning') as [Alert, Alert]
     expect(await valueFor('pagerduty', common, [ended(critical), warning])).toEqual(['warning', 'repaired'])
+    expect(await valueFor('opsgenie', perAlert('P1', 'P4'), [ended(critical), warning])).toEqual(['P4', 'repaired'])
   })
 
   test.each([

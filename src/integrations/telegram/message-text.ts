@@ -90,13 +90,19 @@ function countEntities(text: string): number {
   return text.match(/<a href="[^"]*|\]\([^)\s]*|<[bc]|(?<!\\)(?:\*[^*\n]*\*|`[^`]*`)|:\/\//g)?.length ?? 0
 }
 
+/** Telegram drops a link to a host without a dot, such as `http://prometheus:9090`, unless that is an IPv6 address. */
+const droppedLink = /^[^:]*https?:\/\/[^/?#.[]*(?:[/?#]|$)/i
+
 /** Estimates the bytes that Telegram stores beside the text: the addresses of links, and about 20 for each entity. */
 function hiddenBytes(text: string, parseMode: string): number {
   if (parseMode === '') return 0
   // In HTML, each `+` of a query takes five characters, but Telegram stores one.
   const links = parseMode === 'HTML' ? text.match(/<a\s[^<>]*/gi)?.map(decodeEntities) : text.match(/\]\([^)\s]*/g)
-  const entities = Math.max(links?.length ?? 0, Math.min(countEntities(text), maxEntities))
-  return Buffer.byteLength(links?.join('') ?? '') + 20 * entities
+  const { kept = [], dropped = [] } = Object.groupBy(links ?? [], (link) =>
+    droppedLink.test(link) ? 'dropped' : 'kept',
+  )
+  const entities = Math.max(kept.length, Math.min(countEntities(text) - dropped.length, maxEntities))
+  return Buffer.byteLength(kept.join('')) + 20 * entities
 }
 
 const namedEntities: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"' }

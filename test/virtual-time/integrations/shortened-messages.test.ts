@@ -80,7 +80,8 @@ describe('an attachment of Slack', () => {
 })
 
 describe('in Telegram', () => {
-  const source = (length: number) => `http://prometheus.example/graph?g0.expr=${'a+'.repeat(length / 2)}`
+  const source = (length: number, host = 'prometheus.example') =>
+    `http://${host}/graph?g0.expr=${'a+'.repeat(length / 2)}`
   const links = (quote: string) =>
     `{{ range .Alerts }}<a href=${quote}{{ .GeneratorURL }}${quote}>{{ .Labels.instance }}</a>\n{{ end }}`
 
@@ -90,7 +91,13 @@ describe('in Telegram', () => {
     expect(json).toMatchObject({ parse_mode: 'HTML', text: expect.stringMatching(/: 20 firing in total$/) })
   })
 
+  test('links to an IPv6 address count towards the limit', async () => {
+    const { json } = await sendWithExample('telegram', group(25, 0, source(380, '[fd00::1]')), { message: links('"') })
+    expect(json.text).toMatch(/: 25 firing in total$/)
+  })
+
   test.each([
+    ['links to a host without a dot', group(25, 0, source(380, 'prometheus:9090')), { message: links('"') }],
     ['links that are only long while they are escaped', group(20, 0, source(300)), { message: links('"') }],
     [
       'more than 100 formats',

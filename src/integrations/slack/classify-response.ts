@@ -80,7 +80,8 @@ function parseSlackResponse(body: string): SlackResponse | undefined {
   const members = parseResponseStruct(body)
   if (members === undefined) return undefined
   const { ok, error, ts, channel, ...details } = {
-    ok: null,
+    // Rocket.Chat takes Slack's messages, and answers `{"success":true}`.
+    ok: 'success' in members && members.success === true ? true : null,
     error: null,
     ts: null,
     channel: null,
@@ -92,9 +93,7 @@ function parseSlackResponse(body: string): SlackResponse | undefined {
   return { ok, error: error ?? '', hasDetails, ts: ts ?? '', channel: channel ?? '' }
 }
 
-/**
- * Other chats take Slack's messages, and answer in their own way. Rocket.Chat posts one, and says `{"success":true}`.
- */
+/** Other chats take Slack's messages, and answer in their own way. So the message may have been posted. */
 function unclear(error: string, { retry }: { readonly retry: boolean }): SendResult {
   return { sent: false, retry, reason: 'clientError', error, mayHaveArrived: true }
 }

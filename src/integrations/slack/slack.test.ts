@@ -45,6 +45,9 @@ describe('a response', () => {
         error: 'channel "#a": error response from Slack: not_in_channel',
       },
     ],
+    ["with Rocket.Chat's success", { headers: json, body: '{"success":true}' }, { sent: true }],
+    ["with Rocket.Chat's failure", { headers: json, body: '{"success":false}' }, { sent: false, retry: false }],
+    ['with a success that is not ok', { headers: json, body: '{"ok":false,"success":true}' }, { sent: false }],
     ['with broken JSON', { headers: json, body: '{"ok":' }, { sent: false, retry: true, reason: 'clientError' }],
     ['with unexpected JSON', { headers: json, body: '{"ok":1}' }, { sent: false, retry: true, reason: 'clientError' }],
     [

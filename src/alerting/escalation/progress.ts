@@ -73,8 +73,10 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   if (progress.answer !== undefined) {
     if (isSuppressed) return suppressedAfterAnswer(progress, seen)
     // An acknowledgement runs out at 10:00, and instance A pages. B notices 250 ms later. Both date `renotify` to
-    // 10:00, so that B does not take A's message for an older one.
-    const at = progress.pausedAt ?? seen.expiredAt ?? now
+    // 10:00, so that B does not take A's message for an older one. That holds only for a minute: after the machine has
+    // slept, the time of the last message has moved forward with the clock, and may lie after 10:00.
+    const { expiredAt = now } = seen
+    const at = progress.pausedAt ?? (now - expiredAt <= minute ? expiredAt : now)
     const again = begunAgain(progress, { at, reason: `${progress.answer} ended` }, now)
     // The person who acknowledged `DiskFull` clicks "Escalate now", and need not be paged for it again. That does not
     // hold for a route that was muted at the time, such as the next shift.

@@ -2,6 +2,7 @@
 // @module-tag bulk
 
 import { describe, test } from 'vitest'
+import { ack } from '../../support/timeline/intervention-words.ts'
 import { timeline } from '../../support/timeline/timeline.ts'
 import {
   alert,
@@ -12,6 +13,7 @@ import {
   resolved,
   setClock,
   silence,
+  webhook,
 } from '../../support/timeline/timeline-words.ts'
 
 const usual = config({ route: defaultTimings })
@@ -66,6 +68,17 @@ describe('a clock that was set while the server was down', () => {
       .until('25m')
       .sends('30s /a first notification: A', '12m10s /a repeat interval elapsed: A')
   })
+})
+
+test("an acknowledgement that runs out while the machine sleeps pages the route's receiver before the step", async () => {
+  const route = { ...defaultTimings, escalate: [{ after: '15m', receiver: 'b' }] }
+  await timeline(config({ route, receivers: [webhook('b')] }))
+    .every('1m', { to: '30m' }, post('A'))
+    .at('2m', ack('A', { endsAt: '2026-01-05T12:20:00Z' }))
+    // The wall clock is an hour ahead after the sleep, which timers have not noticed.
+    .at('10m10s', setClock(3600))
+    .until('30m')
+    .sends('30s /a first notification: A', '10m10s /a acknowledgement ended: A', '25m10s /b first notification: A')
 })
 
 test('a leap second, which repeats a second, changes nothing', async () => {

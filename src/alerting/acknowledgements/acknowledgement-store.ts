@@ -85,7 +85,9 @@ export class AcknowledgementStore {
     bus.listen({
       'alert changed': ({ alert, previous, now }) => {
         const wasFiring = previous !== undefined && !isResolvedAt(previous, now)
-        if (isResolvedAt(alert, now)) return wasFiring ? this.#keepDuringGap(alert, now) : undefined
+        // A replica that returns at 03:10 may only then learn that the alert ended at 03:02.
+        const endedAt = Math.max(alert.endsAt.at, alert.updatedAt.at)
+        if (isResolvedAt(alert, now)) return wasFiring ? this.#keepDuringGap(alert, endedAt) : undefined
         if (!this.#records.isEmpty) this.#fires(alert)
         if (!wasFiring) void this.#applyStanding(alert)
       },

@@ -29,8 +29,8 @@ interface Flush {
   readonly firing: readonly string[]
   /** Those that have resolved, and have not been suppressed since. */
   readonly resolved: readonly string[]
-  /** Whether one of these is certainly still in the group. After a failure, an earlier flush may have removed it. */
-  readonly hasResolved: boolean
+  /** Those of them that are certainly still in the group. After a failure, an earlier flush may have removed others. */
+  readonly justResolved: readonly string[]
   readonly isAcknowledged: boolean
   /** False if something has changed in the same millisecond. */
   readonly isCertain: boolean
@@ -179,7 +179,7 @@ function flushOf(
     at,
     firing: firing.map(({ alert }) => alert),
     resolved: resolved.map(({ alert }) => alert),
-    hasResolved: resolved.some(({ until }) => until > at - setup.groupInterval * 1000),
+    justResolved: resolved.filter(({ until }) => until > at - setup.groupInterval * 1000).map(({ alert }) => alert),
     isAcknowledged: firing.every(({ alert }) => views.some(({ mayBeAcknowledged }) => mayBeAcknowledged.has(alert))),
     isCertain: members.every(({ alert }) => new Set(views.map((view) => isSuppressed(view, alert))).size === 1),
   }
@@ -272,7 +272,7 @@ class Recipient {
     } else if (at > this.#notifiedAt) this.#isUncertain = true
   }
 
-  #passWithoutMessage({ at, firing, hasResolved, isCertain }: Flush, { isHeld }: { isHeld: boolean }): void {
+  #passWithoutMessage({ at, firing, justResolved, isCertain }: Flush, { isHeld }: { isHeld: boolean }): void {
     if (isHeld || !isCertain) {
       if (firing.length > 0 || !isCertain) this.#heldUntil = this.#windowEnd(at)
       this.#mayHave = this.#mayHave.union(new Set(isCertain ? firing : this.#way.alerts))
@@ -280,12 +280,17 @@ class Recipient {
       this.#notifiedAt = this.#mayHave.size > 0 && isHeld ? at : this.#notifiedAt
     } else if (
       firing.length === 0 &&
-      hasResolved &&
+      justResolved.some((alert) => this.#hasFiredSinceLastMessage(alert, at)) &&
       !this.#sendResolved &&
       !this.#isBusy(at) &&
       !this.#mayAwaitDigest(at)
     )
       this.#mayHave.clear()
+  }
+
+  /** A client may repeat the end of an alert that was over before the last message. That changes nothing. */
+  #hasFiredSinceLastMessage(alert: string, at: number): boolean {
+    return this.#way.evidence.viewsDuring(0, this.#notifiedAt, at).some(({ firing }) => firing.has(alert))
   }
 
   #windowEnd(at: number): number {

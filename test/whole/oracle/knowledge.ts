@@ -155,6 +155,11 @@ export function sendsMutedEnds(
   return notifyResolvedWhenMuted ?? (hasRota === true && (isMuted === true || isNight === true))
 }
 
+/** Whether an alert may be waiting for its resend. Until that comes, the alert causes no notification. */
+export function mayBeUnconfirmed({ firing, mayFire }: View, alert: string): boolean {
+  return mayFire.has(alert) && !firing.has(alert)
+}
+
 export function isMuted({ isQuiet }: View, route: Omit<Route, 'team'>): boolean {
   return (isQuiet ? route.isMuted : route.isNight) === true
 }

@@ -4,6 +4,7 @@
 import { maxUnconfirmedTime } from '../../../src/model/longest-waits.ts'
 import type { Message, TraceEvent } from '../trace.ts'
 import type { Evidence } from './evidence.ts'
+import { during, type View } from './knowledge.ts'
 
 type Post = Extract<TraceEvent, { type: 'accepted' }>
 
@@ -50,18 +51,15 @@ function timesOut(
   )
 }
 
-/** Whether the sender has been running for the whole wait since a member started or stopped, and no post has come. */
-function isNotResentInTime({ trace }: Evidence, posts: readonly Post[], { at, member }: Message): boolean {
+/** Whether any member has been running for the whole wait since a member started or stopped, and no post has come. */
+function isNotResentInTime({ trace, views }: Evidence, posts: readonly Post[], { at }: Message): boolean {
   const changes = trace.events.filter(({ type }) => type === 'started' || type === 'stopped')
-  return changes.some((change) => {
-    const isMeanwhile = (event: TraceEvent) => change.at < event.at && event.at < change.at + maxUnconfirmedTime
-    const isOwn = (event: TraceEvent) => 'member' in event && event.member === member
-    return (
-      change.at + maxUnconfirmedTime <= at &&
-      !(isOwn(change) && change.type === 'stopped') &&
-      posts.some((post) => post.at < change.at) &&
-      !posts.some(isMeanwhile) &&
-      !changes.some((other) => isOwn(other) && isMeanwhile(other))
-    )
+  return changes.some(({ at: from }) => {
+    const to = from + maxUnconfirmedTime
+    const isMeanwhile = (event: TraceEvent) => from < event.at && event.at < to
+    const keepsRunning = (own: readonly View[], member: number) =>
+      during(own, from, from).at(-1)?.isUp &&
+      !changes.some((other) => 'member' in other && other.member === member && isMeanwhile(other))
+    return to <= at && posts.some((post) => post.at < from) && !posts.some(isMeanwhile) && views.some(keepsRunning)
   })
 }

@@ -14,7 +14,7 @@ import {
 } from '../trace.ts'
 import { areGrouped, chainOf, integrationOf, receiverOf, routesOf, wayOf } from './answers.ts'
 import { accepts, type Evidence, longestBackoff, names } from './evidence.ts'
-import { isMuted, isSuppressedOn, stretches, type View } from './knowledge.ts'
+import { isMuted, isSuppressedOn, mayBeUnconfirmed, stretches, type View } from './knowledge.ts'
 
 export function* trueExplanations(evidence: Evidence): Generator<string> {
   // The rows of a rota are about its members, which this check does not know.
@@ -163,7 +163,7 @@ class Judge {
     )
     if (row.cause === 'arrived ended' && hasMissedEpisode) return undefined
     if (row.cause === 'arrived ended' && this.#episode !== undefined && this.#lag === 0) return 'the alert had fired'
-    const isUnconfirmed = (view: View) => view.mayFire.has(alert) && !view.firing.has(alert)
+    const isUnconfirmed = (view: View) => mayBeUnconfirmed(view, alert)
     const isNegative = row.state === 'not notified' || (row.state === 'waiting' && row.notifiedAt === undefined)
     // A message does not say by which of several ways it has come.
     if (this.#evidence.hasSeveralWays(alert, row.receiver) && !this.#isOnlyWay(row)) return undefined
@@ -247,6 +247,7 @@ class Judge {
           view.isUp &&
           !view.isPartitioned &&
           !view.isRolling &&
+          !mayBeUnconfirmed(view, alert) &&
           accepts(view, endpointOf(row), member) &&
           view.mayFire.symmetricDifference(first?.firing ?? new Set()).size === 0,
       ) &&

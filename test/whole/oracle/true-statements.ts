@@ -6,7 +6,7 @@ import { teams } from '../scenario.ts'
 import type { Countdown, HistoryEntry, LinkPage, Message } from '../trace.ts'
 import { areGrouped, chainOf, endpointsOf, receiverOf, routesOf } from './answers.ts'
 import { accepts, type Evidence, longestBackoff, names } from './evidence.ts'
-import { isSuppressed, type View } from './knowledge.ts'
+import { isSuppressed, mayBeUnconfirmed, type View } from './knowledge.ts'
 
 export function* trueStatements(evidence: Evidence): Generator<string> {
   const { countdowns, pages, histories } = evidence.trace
@@ -43,7 +43,9 @@ function countdownFault(evidence: Evidence, { askedAt, member, receiver, alerts,
   if (own === undefined || isOpen || evidence.hasSeveralWays(first, receiver) || !(first in teams)) return undefined
   const isCalm = (until: number): boolean => {
     const views = evidence.viewsDuring(member, askedAt, until)
-    const isSame = (view: View) => view.mayFire.symmetricDifference(views[0]?.firing ?? new Set()).size === 0
+    const isSame = (view: View) =>
+      view.mayFire.symmetricDifference(views[0]?.firing ?? new Set()).size === 0 &&
+      !alerts.some((alert) => mayBeUnconfirmed(view, alert))
     return (
       until < end &&
       !events.some((event) => event.at >= askedAt && event.at <= until) &&

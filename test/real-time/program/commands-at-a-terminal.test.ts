@@ -33,6 +33,7 @@ test('explain covers more alerts than the server answers requests at a time', as
 test.each([
   ['silence add NodeDown node=~1|2 -c work', /^The silence matches 2 of/],
   ['silence add NodeDwon -c work', /matches no firing alerts.*NodeDown/s],
+  ['silence add NodeDown --start=2020-01-01T00:00:00Z --end=+1h -c work', /^The silence matches 20 of/],
   ['silence list nodedown', /^No silence has these matchers/],
 ])('%s has a remark for a person, and none for a script', async (line, remark) => {
   expect((await run(line)).stderr).toMatch(remark)
@@ -40,7 +41,9 @@ test.each([
 })
 
 test('a silence that has not begun is marked, and its deletion is confirmed', async () => {
-  const id = (await run('silence add Later --start=+2h -c work')).stdout.trim()
+  const added = await run('silence add Later --start=2099-06-15T12:00:00Z -c work')
+  expect(added.stderr).toMatch(/^The silence is not active yet: it starts at 2099-06-1.*\.\nThe silence matches no/)
+  const id = added.stdout.trim()
   expect((await run('silence list')).stderr).toMatch(new RegExp(`^${id} is not active yet: it starts at .*\n$`))
   expect((await run(`silence delete ${id}`)).stderr).toBe(`${id} has ended.\n`)
 })

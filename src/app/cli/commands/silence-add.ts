@@ -6,7 +6,7 @@ import { text, texts, toggle } from '../../../platform/command-line/flag-kinds.t
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
-import { jsonLine } from '../output/output-format.ts'
+import { jsonLine, localTimes } from '../output/output-format.ts'
 import { isTerminal } from '../output/terminal.ts'
 import {
   matcherMode,
@@ -43,7 +43,8 @@ export const silenceAdd = defineCommand({
     const mode = matcherMode(flags)
     const matchers = withAlertName(operands, mode, { isAmtool, io }).map((each) => readMatcher(each, mode))
     if (matchers.length === 0) throw new CommandLineError('no matchers specified')
-    const startsAt = readTime('start', flags.start) ?? wireTime(new SystemClock().now())
+    const clock = new SystemClock()
+    const startsAt = readTime('start', flags.start) ?? wireTime(clock.now())
     const endsAt = endOfSilence({ startsAt, end: flags.end, duration: flags.duration })
     if (flags['require-comment'] && flags.comment === '') {
       throw new CommandLineError('a comment is required: add --comment="the reason"')
@@ -63,10 +64,13 @@ export const silenceAdd = defineCommand({
       key: 'silenceID',
     })
     io.stdout(asksForJson ? jsonLine({ silenceID }) : `${silenceID}\n`)
-    // The silence exists, whatever becomes of this question. With `ID=$(tocsin silence add …)`, a person still reads
-    // stderr.
-    if (isTerminal(io, 'stderr'))
-      io.stderr(`${await describeEffect(api, matchers).catch(() => 'The silence is saved.')}\n`)
+    // With `ID=$(tocsin silence add …)`, a person still reads stderr.
+    if (!isTerminal(io, 'stderr')) return 0
+    // At 22:42, `--start=22:30` means tomorrow.
+    if (Date.parse(startsAt) > clock.now())
+      io.stderr(`The silence is not active yet: it starts at ${localTimes(flags)(startsAt)}.\n`)
+    // The silence exists, whatever becomes of this question.
+    io.stderr(`${await describeEffect(api, matchers).catch(() => 'The silence is saved.')}\n`)
     return 0
   },
 })

@@ -32,13 +32,29 @@ export function renderPriority(
   if (scale.valid.includes(text) || !mayRepair(payload)) return text
   const meant = spelledFor(scale, text)
   if (meant !== undefined) return meant
+  // A template that reads the firing alerts has no value for a resolution, and needs none.
+  if (payload.status === 'resolved') return priorityOfWorst(payload, scale)
   const expected = scale.valid.filter(Boolean).join(', ')
   const mistake = text.trim() === '' ? isEmpty : ` is ${JSON.stringify(oneLine(text, 40))}, not one of ${expected}`
-  // A template that reads the firing alerts has no value for a resolution, and needs none.
-  if (payload.status === 'firing') payload.reportMistake?.(option + mistake)
+  payload.reportMistake?.(option + mistake)
+  return listedPriority(payload, scale, (alerts) => render({ ...payload, alerts }) ?? '')
+}
+
+/**
+ * Returns the most urgent value that a template prints for the firing alerts. If it prints none for the worst of them,
+ * their severity counts too: a critical alert without a `priority` label must not get the `P4` of two warnings.
+ */
+function listedPriority(
+  payload: Payload,
+  scale: PriorityScale,
+  renderFor: (alerts: Payload['alerts']) => string,
+): string {
   const firing = payload.alerts.filter(({ status }) => status === 'firing')
-  const listed = firing.length === payload.alerts.length ? text : render({ ...payload, alerts: firing })
-  return mostUrgentIn(scale, listed ?? '') ?? priorityOfWorst(payload, scale)
+  const byRank = Map.groupBy(firing, ({ alert }) => severityRank(alert.labels))
+  const worst = byRank.get(Math.min(...byRank.keys())) ?? []
+  const bySeverity = priorityOfWorst(payload, scale)
+  const unlisted = mostUrgentIn(scale, renderFor(worst)) === undefined ? bySeverity : ''
+  return mostUrgentIn(scale, `${renderFor(firing)} ${unlisted}`) ?? bySeverity
 }
 
 /** Returns the value for the worst firing alert. A label such as `severity=P2` is kept if the service knows it. */

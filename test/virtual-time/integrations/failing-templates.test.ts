@@ -277,6 +277,8 @@ describe('a severity or priority', () => {
     ['opsgenie', perAlert('P3', 'P4'), ['warning', 'critical', 'warning'], 'P3', 'repaired'],
     ['opsgenie', perAlert(' p3,\n', ' p4,\n'), ['warning', 'warning'], 'P4', 'repaired'],
     ['opsgenie', perAlert('high', 'P4'), ['warning', 'critical'], 'P1', 'repaired'],
+    ['opsgenie', perAlert('', 'P4'), ['warning', 'warning', 'critical'], 'P1', 'repaired'],
+    ['opsgenie', perAlert('P3', ''), ['warning', 'critical', 'critical'], 'P3', 'repaired'],
     ['opsgenie', 'P45', ['warning'], 'P2', 'repaired'],
     ['pagerduty', perAlert('warning', 'info'), ['warning', 'critical'], 'warning', 'repaired'],
     ['pushover', perAlert('0', '-1'), ['warning', 'warning'], '-1', 'repaired'],

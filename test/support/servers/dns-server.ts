@@ -9,6 +9,15 @@ const recordTypes = new Map([
   [28, 'AAAA'],
 ])
 
+/** In seconds, as in the answers of Docker. */
+const ttl = 600
+
+/**
+ * The addresses of a name; none if it exists without such a record; 'unknown' if it does not exist (NXDOMAIN); 'silent'
+ * for no answer at all.
+ */
+export type DnsAnswer = readonly string[] | 'unknown' | 'silent'
+
 export interface DnsServer extends AsyncDisposable {
   readonly port: number
   /** What was asked, as in `A db.example.org`. */
@@ -16,34 +25,29 @@ export interface DnsServer extends AsyncDisposable {
 }
 
 /**
- * @param answer the addresses for a query such as `A db.example.org`; none for a name that exists without such a
- * record; 'unknown' for a name that does not exist (NXDOMAIN); 'silent' for no answer at all
- * @param options.ttl of all records, in seconds
+ * @param answer is given a query such as `A db.example.org`
  * @param options.host an address of loopback
  * @param options.port 0 for any
  */
 export async function startDnsServer(
-  answer: (query: string) => readonly string[] | 'unknown' | 'silent',
-  { ttl = 60, host = '127.0.0.1', port = 0 } = {},
+  answer: (query: string) => DnsAnswer | Promise<DnsAnswer>,
+  { host = '127.0.0.1', port = 0 } = {},
 ): Promise<DnsServer> {
   const socket = createSocket('udp4')
   const queries: string[] = []
-  socket.on('message', (message, client) => {
+  let isClosed = false
+  socket.on('message', async (message, client) => {
     const { query, end } = questionIn(message)
     queries.push(query)
-    const found = answer(query)
-    if (found === 'silent') return
+    const found = await answer(query)
+    if (found === 'silent' || isClosed) return
     const records = found === 'unknown' ? [] : found
     const header = Buffer.alloc(12)
     message.copy(header, 0, 0, 2)
     header.writeUInt16BE(0x8180 | (found === 'unknown' ? 3 : 0), 2)
     header.writeUInt16BE(1, 4)
     header.writeUInt16BE(records.length, 6)
-    socket.send(
-      Buffer.concat([header, message.subarray(12, end), ...records.map((each) => record(each, ttl))]),
-      client.port,
-      client.address,
-    )
+    socket.send(Buffer.concat([header, message.subarray(12, end), ...records.map(record)]), client.port, client.address)
   })
   socket.bind(port, host)
   await once(socket, 'listening')
@@ -51,6 +55,7 @@ export async function startDnsServer(
     port: socket.address().port,
     queries,
     async [Symbol.asyncDispose]() {
+      isClosed = true
       socket.close()
       await once(socket, 'close')
     },
@@ -68,7 +73,7 @@ function questionIn(message: Buffer): { readonly query: string; readonly end: nu
   return { query: `${recordTypes.get(type) ?? type} ${labels.join('.').toLowerCase()}`, end: at + 5 }
 }
 
-function record(address: string, ttl: number): Buffer {
+function record(address: string): Buffer {
   const data = isIP(address) === 4 ? Buffer.from(address.split('.').map(Number)) : ipv6Bytes(address)
   const head = Buffer.alloc(12)
   // The name is a pointer to the one of the question.

@@ -37,14 +37,15 @@ export interface RecordingServer {
 }
 
 /**
- * Listens on 127.0.0.1.
+ * Listens on 127.0.0.1, or on another address of loopback.
  * @param respond sends an empty 200 unless given.
  * @param options.tls for https. `http2` also offers HTTP/2.
  */
 export async function recordingServer(
   respond: Responder = (_, response) => response.end(),
-  options: { readonly tls?: object; readonly http2?: boolean; readonly port?: number } = {},
+  options: { readonly tls?: object; readonly http2?: boolean; readonly host?: string; readonly port?: number } = {},
 ): Promise<RecordingServer> {
+  const { host = '127.0.0.1' } = options
   const requests: RecordedRequest[] = []
   const sockets = new Set<Socket>()
   let connections = 0
@@ -70,11 +71,11 @@ export async function recordingServer(
     sockets.add(socket)
     socket.on('close', () => sockets.delete(socket)).on('error', () => {})
   })
-  await new Promise<void>((resolve) => server.listen(options.port ?? 0, '127.0.0.1', resolve))
+  await new Promise<void>((resolve) => server.listen(options.port ?? 0, host, resolve))
   const { port } = server.address() as AddressInfo
   return {
     port,
-    url: `${options.tls === undefined ? 'http' : 'https'}://127.0.0.1:${port}`,
+    url: `${options.tls === undefined ? 'http' : 'https'}://${host}:${port}`,
     requests,
     get connections() {
       return connections

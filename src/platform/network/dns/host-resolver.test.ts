@@ -1,9 +1,10 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
 import { afterEach, describe, expect, test } from 'vitest'
 import { bulk } from '../../../../test/support/bulk.ts'
 import { scratchDirectory } from '../../../../test/support/scratch-directory.ts'
-import { type DnsServer, startDnsServer } from '../../../../test/support/servers/dns-server.ts'
+import { type DnsAnswer, type DnsServer, startDnsServer } from '../../../../test/support/servers/dns-server.ts'
 import { SystemClock } from '../../event-loop/clock.ts'
 import { HostResolver } from './host-resolver.ts'
 
@@ -12,19 +13,20 @@ afterEach(async () => {
   for (const each of open.splice(0)) await each[Symbol.asyncDispose]()
 })
 
-type Answers = Readonly<Record<string, readonly string[] | 'silent'>>
+type Answers = Record<string, DnsAnswer | (() => Promise<DnsAnswer>)>
 
 /** A resolver whose only DNS server gives these answers; all other names are unknown. */
 async function resolverWith(
   answers: Answers,
-  { hosts = '', options = '', ttl = 60 } = {},
+  { hosts = '', options = '' } = {},
 ): Promise<{
   resolver: HostResolver
   server: DnsServer
   destinationsOf: (host: string) => Promise<readonly string[]>
 }> {
-  const server = await startDnsServer((query) => answers[query] ?? answers[query.split(' ')[1] ?? ''] ?? 'unknown', {
-    ttl,
+  const server = await startDnsServer((query) => {
+    const answer = answers[query] ?? answers[query.split(' ')[1] ?? ''] ?? 'unknown'
+    return typeof answer === 'function' ? answer() : answer
   })
   const directory = await scratchDirectory()
   open.push(server, directory)
@@ -87,14 +89,34 @@ describe('HostResolver', () => {
     expect(server.queries.toSorted()).toEqual(['A live.example.org', 'AAAA live.example.org'])
   })
 
-  test.each([
-    ['is cached for its time to live', 60, 1],
-    ['is not cached when its time to live is 0', 0, 2],
-  ])('an answer %s', async (_, ttl, queries) => {
-    const { server, destinationsOf } = await resolverWith({ 'A live.example.org': ['192.0.2.1'] }, { ttl })
-    await destinationsOf('live.example.org')
-    await destinationsOf('live.example.org')
-    expect(server.queries.filter((query) => query.startsWith('A '))).toHaveLength(queries)
+  test('follows a name to its new address at once', async () => {
+    const answers = { 'A hook.example.org': ['192.0.2.1'] }
+    const { destinationsOf } = await resolverWith(answers)
+    await destinationsOf('hook.example.org')
+    answers['A hook.example.org'] = ['192.0.2.2']
+    expect(await destinationsOf('hook.example.org')).toEqual(['192.0.2.2'])
+  })
+
+  test('does not use the last answer if the DNS server stops answering', bulk, async () => {
+    const answers: Answers = { 'A hook.example.org': ['192.0.2.1'] }
+    const { destinationsOf } = await resolverWith(answers)
+    await destinationsOf('hook.example.org')
+    answers['A hook.example.org'] = 'silent'
+    await expect(destinationsOf('hook.example.org')).rejects.toMatchObject({ code: 'ETIMEDOUT' })
+  })
+
+  test('awaits slow answers after fast ones, and keeps the order of the search domains', bulk, async () => {
+    const fast = ['a', 'b', 'c'].map((name) => `${name}.example.org`)
+    const { destinationsOf } = await resolverWith(
+      {
+        ...Object.fromEntries(fast.map((name) => [`A ${name}`, ['192.0.2.1']])),
+        'A slow.a.example': () => setTimeout(4000, ['192.0.2.2']),
+        'A slow.b.example': () => setTimeout(3000, ['192.0.2.3']),
+      },
+      { options: 'options timeout:30\nsearch a.example b.example' },
+    )
+    for (const name of fast) await destinationsOf(name)
+    expect(await destinationsOf('slow')).toEqual(['192.0.2.2'])
   })
 
   test('names an unknown host in its error', async () => {

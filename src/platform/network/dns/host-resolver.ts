@@ -5,7 +5,7 @@
 import { Resolver, lookup as systemLookup } from 'node:dns'
 import { readFile, stat } from 'node:fs/promises'
 import { isIP, type LookupFunction } from 'node:net'
-import type { Duration, Instant } from '../../../model/time/instant.ts'
+import type { Duration } from '../../../model/time/instant.ts'
 import type { Clock } from '../../event-loop/clock.ts'
 import { type HostAddress, parseHostsFile } from './hosts-file.ts'
 import { interfaceAddresses } from './interface-addresses.ts'
@@ -17,9 +17,6 @@ import { namesToQuery, parseResolvConf, type ResolverSettings } from './resolv-c
  */
 const resolutionDelay: Duration = 50
 
-/** The maximum number of names in the cache. Templates in URLs may produce any number of host names. */
-const maxCachedNames = 1000
-
 export interface HostResolverOptions {
   readonly clock: Clock
   /** The path of the hosts file. Defaults to /etc/hosts. */
@@ -28,11 +25,6 @@ export interface HostResolverOptions {
   readonly resolvConf?: string
   /** The DNS servers to query instead of those in `resolvConf`, each with a port. */
   readonly servers?: readonly string[]
-}
-
-interface CacheEntry {
-  readonly addresses: readonly HostAddress[]
-  readonly expiresAt: Instant
 }
 
 /**
@@ -49,14 +41,13 @@ class ResolveError extends Error {
 }
 
 /**
- * Resolves host names for connections. Simultaneous lookups of the same name share one query. Answers are cached for at
- * most their TTL.
+ * Resolves host names for connections. Simultaneous lookups of the same name share one query. As in Go, no answer is
+ * cached: Docker's answers are valid for ten minutes, although a container's address may go to another one at any time.
  */
 export class HostResolver {
   readonly #clock: Clock
   readonly #hosts: WatchedFile<ReadonlyMap<string, readonly HostAddress[]>>
   readonly #settings: WatchedFile<ResolverSettings>
-  readonly #cache = new Map<string, CacheEntry>()
   readonly #pending = new Map<string, Promise<readonly HostAddress[]>>()
   #client: { readonly settings: ResolverSettings; readonly resolver: Resolver } | undefined
   /**
@@ -100,8 +91,6 @@ export class HostResolver {
     if (local !== undefined) return local
     if (/(?:^|\.)localhost\.?$/.test(name)) return loopback
 
-    const cached = this.#cache.get(name)
-    if (cached !== undefined && cached.expiresAt > this.#clock.now()) return cached.addresses
     const pending = this.#pending.get(name) ?? this.#query(name).finally(() => this.#pending.delete(name))
     this.#pending.set(name, pending)
     return pending
@@ -109,14 +98,22 @@ export class HostResolver {
 
   async #query(host: string): Promise<readonly HostAddress[]> {
     const settings = await this.#settings.value()
-    const resolver = this.#resolverFor(settings)
-    let timedOut = false
+    if (this.#client?.settings !== settings) this.#client = { settings, resolver: createClient(settings) }
+    const { resolver } = this.#client
+    const unanswered: string[] = []
     for (const name of namesToQuery(host, settings)) {
       const answer = await this.#queryName(resolver, name)
+      if (answer.addresses.length > 0) return answer.addresses
+      if (answer.timedOut) unanswered.push(name)
+    }
+    // After three fast answers, c-ares waits only about a second. A new client waits as long as resolv.conf says. It is
+    // not used from the start, because it does not know which servers are dead. See docs/HAZARDS.md.
+    const retries = unanswered.map((name) => this.#queryName(createClient(settings), name))
+    let timedOut = false
+    for (const retry of retries) {
+      const answer = await retry
+      if (answer.addresses.length > 0) return answer.addresses
       timedOut ||= answer.timedOut
-      if (answer.addresses.length === 0) continue
-      this.#store(host, answer)
-      return answer.addresses
     }
     // getaddrinfo may know names that DNS does not know, for example from mDNS or LDAP.
     const addresses = timedOut ? [] : await this.#askSystem(host)
@@ -142,25 +139,6 @@ export class HostResolver {
     })
   }
 
-  #store(host: string, { addresses, ttl }: Answer): void {
-    if (ttl <= 0) return
-    // A Map keeps the order of insertion. An entry that is deleted before it is set moves to the end, so the first
-    // entry is always the oldest one.
-    this.#cache.delete(host)
-    this.#cache.set(host, { addresses, expiresAt: this.#clock.now() + ttl * 1000 })
-    const [oldest] = this.#cache.keys()
-    if (this.#cache.size > maxCachedNames && oldest !== undefined) this.#cache.delete(oldest)
-  }
-
-  #resolverFor(settings: ResolverSettings): Resolver {
-    if (this.#client?.settings !== settings) {
-      const resolver = new Resolver({ timeout: settings.timeout, tries: settings.attempts })
-      if (settings.servers.length > 0) resolver.setServers(settings.servers)
-      this.#client = { settings, resolver }
-    }
-    return this.#client.resolver
-  }
-
   #askSystem(host: string): Promise<readonly HostAddress[]> {
     const answer = this.#system.then(
       () =>
@@ -177,8 +155,6 @@ export class HostResolver {
 
 interface Answer {
   readonly addresses: readonly HostAddress[]
-  /** How long the answer is valid, in seconds. */
-  readonly ttl: number
   readonly timedOut: boolean
 }
 
@@ -187,11 +163,15 @@ const loopback: readonly HostAddress[] = [
   { address: '::1', family: 6 },
 ]
 
+function createClient({ timeout, attempts, servers }: ResolverSettings): Resolver {
+  const resolver = new Resolver({ timeout, tries: attempts })
+  if (servers.length > 0) resolver.setServers(servers)
+  return resolver
+}
+
 function combine(answers: readonly Answer[]): Answer {
-  const found = answers.filter(({ addresses }) => addresses.length > 0)
   return {
-    addresses: inPreferredOrder(found.flatMap(({ addresses }) => addresses)),
-    ttl: Math.min(...found.map(({ ttl }) => ttl)),
+    addresses: inPreferredOrder(answers.flatMap(({ addresses }) => addresses)),
     timedOut: answers.some(({ timedOut }) => timedOut),
   }
 }
@@ -199,17 +179,13 @@ function combine(answers: readonly Answer[]): Answer {
 /** Queries the addresses of one family. There are none if the name does not exist, or if no server answers. */
 function queryFamily(resolver: Resolver, name: string, family: 4 | 6): Promise<Answer> {
   return new Promise((resolve) => {
-    const settle = (
-      error: NodeJS.ErrnoException | null,
-      records: readonly { readonly address: string; readonly ttl: number }[] = [],
-    ): void =>
+    const settle = (error: NodeJS.ErrnoException | null, addresses: readonly string[] = []): void =>
       resolve({
-        addresses: records.map(({ address }) => ({ address, family })),
-        ttl: Math.min(...records.map(({ ttl }) => ttl)),
+        addresses: addresses.map((address) => ({ address, family })),
         timedOut: error !== null && error.code !== 'ENOTFOUND' && error.code !== 'ENODATA',
       })
-    if (family === 4) resolver.resolve4(name, { ttl: true }, settle)
-    else resolver.resolve6(name, { ttl: true }, settle)
+    if (family === 4) resolver.resolve4(name, settle)
+    else resolver.resolve6(name, settle)
   })
 }
 

@@ -78,7 +78,7 @@ test('lists firing alerts by severity, and resolved alerts last', () => {
       'warning 81 % host a since 1 Mar 11:34 UTC, 26m · Silence ' +
       'firing host d since 1 Mar 11:34 UTC, 26m · Silence ' +
       'Resolved · 1 resolved host c 1 Mar 11:34 to 1 Mar 13:35 UTC, 2h 1m ' +
-      'Sent to team. https://t.example/x',
+      'Sent to team.',
   )
 })
 
@@ -123,8 +123,16 @@ test('only http and https URLs are links', () => {
     'https://t.example/x/#/silences/new?filter=%7B%7D',
     'http://p.example/graph?g0.expr=up+%3D%3D+0&g0.tab=1',
     'https://t.example/x/#/silences/new?filter=%7B%7D',
-    'https://t.example/x',
   ])
+})
+
+test('no link has a full URL as its text, which spam filters punish', () => {
+  const mail = mailOf({
+    commonAnnotations: { runbook_url: 'http://wiki.internal/disks' },
+    alerts: [{ generatorURL: 'http://prometheus:9090/graph', annotations: { summary: 'https://localhost:3000/d' } }],
+  })
+  const texts = Array.from(mail.matchAll(/<a [^>]*>([^<]*)/g), ([, text]) => text)
+  expect(texts).toEqual(['wiki.internal/disks', 'Open in Alertmanager', 'localhost:3000/d', 'Source', 'Silence'])
 })
 
 test('links to the silence form have a matcher for each label', () => {

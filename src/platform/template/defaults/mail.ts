@@ -52,10 +52,13 @@ const labels =
   `<span class="quiet" style="${styles.quiet}">{{ .Name }}</span>&nbsp;` +
   `<span class="ink" style="${styles.strong}">{{ .Value }}</span>&ensp; `
 
-/** Prints a value, as a link if it is a URL. */
+/**
+ * Prints a value, as a link if it is a URL. The text omits the scheme, because rspamd adds five points if a link to an
+ * internal host has a full URL as its text, and six mean junk.
+ */
 const linkedText =
-  `{{ if match "^https?://[^\\\\s]+$" . }}<a class="link" href="{{ . }}" style="${styles.link}">{{ . }}</a>` +
-  '{{ else }}{{ . }}{{ end }}'
+  `{{ if match "^https?://[^\\\\s]+$" . }}<a class="link" href="{{ . }}" style="${styles.link}">` +
+  '{{ reReplaceAll "^https?://" "" . }}</a>{{ else }}{{ . }}{{ end }}'
 
 /** Prints the annotation `summary`, without its name. */
 const summary = `{{ with .summary }}<p class="ink" style="${styles.summary}">${call('__mail_text')}</p>{{ end }}`
@@ -171,7 +174,7 @@ ${silenceGroup}
 ${alertSection({ list: '.Alerts.Firing', heading: 'Firing', alerts: bySeverity })}
 ${alertSection({ list: '.Alerts.Resolved', heading: 'Resolved', alerts: `{{ range . }}${oneAlert}{{ end }}` })}
 <tr><td class="pad quiet" style="${styles.footer}"><div class="line" style="border-top:1px solid #d0d7de;padding-top:12px">
-Sent to {{ reReplaceAll "\\\\\\\\(.)" "$1" .Receiver }}{{ with .NotificationReason }}: {{ . }}{{ end }}. <a class="link" href="{{ .ExternalURL }}" style="${styles.link}">{{ .ExternalURL }}</a></div></td></tr>
+Sent to {{ reReplaceAll "\\\\\\\\(.)" "$1" .Receiver }}{{ with .NotificationReason }}: {{ . }}{{ end }}.</div></td></tr>
 </table>`
 
 export const mailTemplates: string = [

@@ -48,6 +48,24 @@ test.each([
   expect((await run([...container, ...command], { cwd: scratch.path })).stdout).toBe('0\n1\n')
 })
 
+test.each([
+  ['0.0.0.0:9093', '', '127.0.0.1 [::1]'],
+  ['0.0.0.0:9093 --web.listen-address=[::1]:9093', '', '127.0.0.1 [::1]'],
+  ['0.0.0.0:9093', 'echo 1 >/proc/sys/net/ipv6/conf/all/disable_ipv6', '127.0.0.1'],
+])('with --web.listen-address=%s after "%s", the server responds at %s', async (address, prepare, hosts) => {
+  await using scratch = await scratchDirectory()
+  await scratch.write('alertmanager.yml', 'route: { receiver: a }\nreceivers: [{ name: a }]\n')
+  const script = `set -f; ip link set lo up
+    ${prepare}
+    "$0" --cluster.listen-address= --web.listen-address=${address} 2>log &
+    timeout 60 sh -c 'until grep -qs "Listening on" log; do sleep 0.1; done'
+    for host in 127.0.0.1 [::1]; do "$1" -e "await fetch('http://$host:9093/-/healthy')" && echo $host; done
+    kill $!; wait`
+  const container = ['unshare', '--net', 'sh', '-c', script, `${project}/bin/tocsin`, process.execPath]
+  const { stdout } = await run(container, { cwd: scratch.path })
+  expect(stdout.trim().split('\n').join(' ')).toBe(hosts)
+})
+
 test("the demo makes its own files readable, but not a user's", async () => {
   await using scratch = await scratchDirectory()
   const { command } = parse(readFileSync(join(project, 'docker-compose.yml'), 'utf8')).services.permissions

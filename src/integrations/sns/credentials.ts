@@ -53,8 +53,7 @@ export async function findCredentials(
   const id = profile.get('aws_access_key_id')
   const key = profile.get('aws_secret_access_key')
   if (id && key) return { accessKeyId: id, secretAccessKey: key, sessionToken: profile.get('aws_session_token') }
-  if (environment.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI || environment.AWS_CONTAINER_CREDENTIALS_FULL_URI)
-    return containerCredentials(environment, requestAws)
+  if (containerURL(environment) !== '') return containerCredentials(environment, requestAws)
   if (environment.AWS_EC2_METADATA_DISABLED?.toLowerCase() === 'true')
     throw new IntegrationError('no credentials for AWS found')
   return instanceCredentials(requestAws)
@@ -108,11 +107,14 @@ async function webIdentityCredentials(
   return parseStsCredentials(body)
 }
 
-async function containerCredentials(environment: AwsEnvironment, requestAws: RequestAws): Promise<AwsCredentials> {
+/** Returns where a container on ECS, or with EKS Pod Identity, gets its credentials. '' elsewhere. */
+export function containerURL(environment: AwsEnvironment): string {
   const relative = environment.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI
-  const url = relative
-    ? `${containerCredentialsURL}${relative}`
-    : (environment.AWS_CONTAINER_CREDENTIALS_FULL_URI ?? '')
+  return relative ? `${containerCredentialsURL}${relative}` : (environment.AWS_CONTAINER_CREDENTIALS_FULL_URI ?? '')
+}
+
+async function containerCredentials(environment: AwsEnvironment, requestAws: RequestAws): Promise<AwsCredentials> {
+  const url = containerURL(environment)
   const file = environment.AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE
   const token = file ? (await readToken(file)).trim() : environment.AWS_CONTAINER_AUTHORIZATION_TOKEN
   const headers: Record<string, string> = token ? { Authorization: token } : {}

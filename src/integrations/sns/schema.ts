@@ -16,7 +16,7 @@ const sigv4 = object(
     region: member(text, 'The AWS region. Defaults to the environment’s or profile’s region.'),
     access_key: member(
       text,
-      'The access key ID. Without it, credentials come from the same sources as in AWS’s SDKs: environment, web identity token, profile, container, EC2 instance.',
+      'The access key ID. Without it, credentials come from the same sources as in AWS’s SDKs: environment, web identity token, profile, container, EC2 instance. A container’s credentials are fetched without `proxy_url`.',
     ),
     secret_key: member(secret, 'The secret access key.'),
     profile: member(text, 'The name of a profile in the shared credentials file.'),

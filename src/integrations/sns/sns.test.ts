@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { deliveredAlert, deliveryOf, resolvedAt } from '../../../test/support/delivery.ts'
 import { attemptWith, readEntry } from '../../../test/support/integrations/vendor-entry.ts'
 import {
@@ -7,6 +7,8 @@ import {
   defaultDelivery,
 } from '../../../test/support/integrations/vendor-fixture.ts'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
+import { createProxyChooser } from '../../platform/network/http-client/proxy/proxy.ts'
+import { parseTarget } from '../../platform/network/http-client/target.ts'
 import type { HttpFailure, HttpRequest, HttpResponse } from '../../platform/network/network.ts'
 import { CredentialCache } from './credential-cache.ts'
 import { publishParameters } from './publish.ts'
@@ -263,4 +265,18 @@ test.each([
 ])('with AWS_CA_BUNDLE, the http_config %s trusts %s', (http, caFile) => {
   const { config } = configuredEntry({ vendor: 'sns', entry: `{topic_arn: t, http_config: ${http}}` })
   expect(withCaBundle(config.httpConfig, { AWS_CA_BUNDLE: '/bundle.pem' })?.tlsConfig).toMatchObject({ caFile })
+})
+
+test.each([
+  ['AWS_CONTAINER_CREDENTIALS_RELATIVE_URI', '/v2/credentials', 'http://169.254.170.2'],
+  ['AWS_CONTAINER_CREDENTIALS_FULL_URI', 'http://169.254.170.23/v1/credentials', 'http://169.254.170.23'],
+  ['AWS_CONTAINER_CREDENTIALS_FULL_URI', 'http://[fd00:ec2::23]/v1/credentials', 'http://[fd00:ec2::23]'],
+])('with %s=%s, only that host and those of no_proxy bypass the proxy', (name, value, credentials) => {
+  vi.stubEnv(name, value)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const entry = '{topic_arn: t, http_config: {proxy_url: "http://proxy:3128", no_proxy: own.example}}'
+  const http = sns.httpConfigOf?.(readEntry(sns, entry).config)
+  const choose = createProxyChooser(http ?? expect.unreachable(), {})
+  const urls = [credentials, 'https://own.example', 'https://sns.eu-west-1.amazonaws.com']
+  expect(urls.map((url) => choose(parseTarget(url))?.hostname)).toEqual([undefined, undefined, 'proxy'])
 })

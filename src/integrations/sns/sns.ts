@@ -11,6 +11,7 @@ import { optionRenderer } from '../rendering/option-renderer.ts'
 import { errorMessage, isThrottled, saysCredentialsRefused } from './aws-response.ts'
 import { CredentialCache } from './credential-cache.ts'
 import {
+  containerURL,
   domainSuffix,
   findCredentials,
   parseStsCredentials,
@@ -29,7 +30,7 @@ export const sns = defineIntegration({
   config: snsConfig,
   service: (config) => [config.apiUrl, config.sigv4, config.topicArn, config.phoneNumber, config.targetArn],
   compose: snsMessage,
-  httpConfigOf: ({ httpConfig }) => withCaBundle(httpConfig, process.env),
+  httpConfigOf: ({ httpConfig }) => withCaBundle(withDirectCredentials(httpConfig, process.env), process.env),
   createSend: () => {
     const cache = new CredentialCache()
     return (attempt, message) => publish(attempt, message, { environment: process.env, cache })
@@ -46,6 +47,15 @@ export function withCaBundle(
 ): HttpClientConfig | undefined {
   if (http === undefined || !caFile || http.tlsConfig.ca !== '' || http.tlsConfig.caFile !== '') return http
   return { ...http, tlsConfig: { ...http.tlsConfig, caFile } }
+}
+
+/** A container's credentials are at a link-local address, which `proxy_url` cannot reach. */
+function withDirectCredentials(
+  http: HttpClientConfig | undefined,
+  environment: AwsEnvironment,
+): HttpClientConfig | undefined {
+  const host = URL.parse(containerURL(environment))?.hostname.replace(/[[\]]/g, '')
+  return http && host ? { ...http, noProxy: `${http.noProxy},${host}` } : http
 }
 
 export interface SnsMessage {

@@ -107,6 +107,15 @@ receivers:
     '1:52: cannot read the file /nowhere: there is no such file. Notifications that need it will fail. Check the path and its permissions.',
   ],
   [
+    'a directory in place of a file',
+    'receivers: [{name: a, webhook_configs: [{url_file: /dev}]}]\nroute: {receiver: a}\n',
+    expect.stringMatching(/^1:52: cannot read the file \/dev: it is a directory.* Docker creates a directory/),
+  ],
+  [
+    'a device in place of a file',
+    'receivers: [{name: a, webhook_configs: [{url_file: /dev/null}]}]\nroute: {receiver: a}\n',
+  ],
+  [
     'a file whose name may be a secret',
     'receivers: [{name: a, webhook_configs: [{url_file: hush/1}]}]\nroute: {receiver: a}\n',
     expect.stringMatching(/^1:52: cannot read the file: there is no such file.* The value is hidden/),
@@ -501,6 +510,16 @@ describe('mistakes that would show only at night', () => {
     const text = `${base}global: {time_zone: ${zone}}\ntime_intervals: [{name: n, time_intervals: [{${interval}}]}]`
     const hint = expect.stringMatching(`^hint: .*"n" is in UTC.* Add location: ${zone} `)
     expect(await hintsOf(text)).toEqual(Array(count).fill(hint))
+  })
+
+  test.each([
+    ['23:59', 1],
+    ['24:00', 0],
+    ['23:00', 0],
+  ])('time ranges that end at %s get %s hints', async (end, count) => {
+    const evening = `{times: [{start_time: '22:00', end_time: '${end}'}]}`
+    const text = `${base}time_intervals: [{name: n, time_intervals: [${evening}, ${evening}]}]`
+    expect(await hintsOf(text)).toEqual(Array(count).fill(expect.stringMatching(/^hint: .*"n" ends at 23:59.*24:00/)))
   })
 
   test.each([

@@ -11,7 +11,13 @@ import { checkFiles, checkSkippedFiles, checkTemplatePatterns } from './files.ts
 import { checkCopies, checkHeaderTemplates } from './headers.ts'
 import { checkInhibitRules, checkSwappedSeverities } from './inhibit-rules.ts'
 import { checkIntervalZones } from './interval-zones.ts'
-import { checkEqualIntervals, checkMissedPeriods, checkRepeatIntervals, checkTimeIntervals } from './intervals.ts'
+import {
+  checkEqualIntervals,
+  checkLastMinute,
+  checkMissedPeriods,
+  checkRepeatIntervals,
+  checkTimeIntervals,
+} from './intervals.ts'
 import { checkJsonBodies } from './json-bodies.ts'
 import { checkLabelNames } from './label-names.ts'
 import { checkMatcherSlips } from './matcher-slips.ts'
@@ -67,6 +73,7 @@ const hintChecks: readonly ConfigCheck[] = [
   checkMissingDots,
   checkSkippedFiles,
   checkIntervalZones,
+  checkLastMinute,
   checkSwappedSeverities,
 ]
 

@@ -2,7 +2,7 @@
 // without this check the mistake would become known with the first alert.
 
 import { constants } from 'node:fs'
-import { access, realpath } from 'node:fs/promises'
+import { access, realpath, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { FileReference } from '../../../platform/schema/decode-context.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
@@ -11,11 +11,13 @@ import type { CheckedConfig } from './config-check.ts'
 
 const missing = 'there is no such file'
 const denied = 'permission denied'
+const directory = 'it is a directory'
 
 /** Finds unreadable files. `check-config` skips folders that it cannot open, because it may run on another machine. */
 export async function* checkFiles(checked: CheckedConfig): AsyncGenerator<Finding> {
   for (const file of checked.context.files) {
-    const reason = await whyUnreadable(file.path)
+    const stats = await stat(file.path).catch(() => undefined)
+    const reason = stats?.isDirectory() ? directory : await whyUnreadable(file.path)
     if (reason !== undefined && !(await isSkipped(file, checked))) yield await describeUnreadable(file, reason)
   }
 }
@@ -51,6 +53,8 @@ async function describeUnreadable(file: FileReference, reason: string): Promise<
 }
 
 async function adviceFor(file: FileReference, reason: string): Promise<string> {
+  if (reason === directory)
+    return 'Check the path. Docker creates a directory if the file that it should mount is missing.'
   if (file.configFolder === undefined) return 'Check the path and its permissions.'
   // The working directory may have been deleted since the start, which must not fail a reload.
   const [start, folder] = await Promise.all(

@@ -32,6 +32,19 @@ export function* checkTimeIntervals({ decoded, context, now }: CheckedConfig): G
   }
 }
 
+/** Finds a time range that ends at 23:59, whose author probably means midnight. Yields one hint for each name. */
+export function* checkLastMinute({ decoded, context }: CheckedConfig): Generator<Finding> {
+  for (const { name, timeIntervals } of [...decoded.muteTimeIntervals, ...decoded.timeIntervals]) {
+    const interval = timeIntervals?.find(({ times }) => times?.some(({ endMinute }) => endMinute === 23 * 60 + 59))
+    if (interval === undefined) continue
+    yield {
+      range: context.positionOf(interval, 'times').range,
+      message: `the time interval "${name}" ends at 23:59, so it leaves out the last minute of the day`,
+      hint: "As a mute time, it lets a notification through at 23:59:30. To include that minute, write end_time: '24:00'.",
+    }
+  }
+}
+
 function isPast({ years, months, location }: TimeInterval, now: Instant): boolean {
   if (years === undefined || years.length === 0) return false
   const current = (location ?? Location.utc).civilTimeAt(now)

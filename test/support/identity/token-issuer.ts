@@ -17,8 +17,11 @@ export type TokenIssuer = Awaited<ReturnType<typeof tokenIssuer>>
 
 export async function tokenIssuer() {
   const state = { key: signingKey(), isDown: false, checksAudience: true, issued: new Set<string>() }
-  /** With `userInfo`, the provider has that endpoint. `metadata` is added to its discovery document. */
-  const more: { userInfo?: (response: ServerResponse) => void; metadata?: object } = {}
+  /**
+   * With `userInfo`, the provider has that endpoint, and `token` replaces that of tokens. `metadata` is added to its
+   * discovery document.
+   */
+  const more: Partial<Record<'userInfo' | 'token', (response: ServerResponse) => void>> & { metadata?: object } = {}
   const routes: Record<string, (body: string) => unknown> = {
     '/.well-known/openid-configuration': () => ({
       issuer: url,
@@ -44,6 +47,7 @@ export async function tokenIssuer() {
   const server = await recordingServer(({ url: path, body }, response) => {
     if (state.isDown) response.destroy()
     else if (path === '/userinfo') more.userInfo?.(response.setHeader('content-type', 'application/json'))
+    else if (path === '/token' && more.token) more.token(response.setHeader('content-type', 'application/json'))
     else response.setHeader('content-type', 'application/json').end(JSON.stringify(routes[path]?.(body)))
   })
   const url: string = server.url

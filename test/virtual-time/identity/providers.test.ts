@@ -48,7 +48,9 @@ describe('Entra ID', () => {
       { ...member, preferred_username: 'k123@example.com', xms_edov: true },
       /^silencer$/,
     ],
+    ['xms_edov as "1"', { ...member, preferred_username: 'k123@example.com', xms_edov: '1' }, /^silencer$/],
     ['an unverified domain', { ...member, xms_edov: false }, /not verified/],
+    ['xms_edov as "0"', { ...member, xms_edov: '0' }, /not verified/],
     ['a guest', { ...member, idp: 'https://sts.example/other/' }, /not verified.*xms_edov/],
     ["a member's claims from another provider", { ...member, tid: undefined }, /not verified.*username_claim/],
     ['no mailbox', { ...member, email: undefined }, /has sent a name in: preferred_username/],
@@ -113,6 +115,14 @@ describe.each([{}, { 'www-authenticate': 'Bearer error="invalid_token"' }])(
       await configure({ username_claim: 'upn' })
       expect(await outcome({ upn })).toMatch(expected)
     })
+  },
+)
+
+test.each([{}, { 'www-authenticate': 'Basic realm="id"' }])(
+  'invalid_client with %j names the keys to check',
+  async (headers) => {
+    issuer.more.token = (response) => response.writeHead(401, headers).end('{"error":"invalid_client"}')
+    expect(await outcome({ email: 'kim@example.com' })).toContain('client_id, client_secret and client_auth_method')
   },
 )
 

@@ -85,7 +85,7 @@ describe('a login', () => {
 
   test.each([
     [{ nonce: 'of another login' }, 'nonce'],
-    [{ email_verified: false }, 'has not verified'],
+    [{ email_verified: false }, 'has not verified the address ada@example.com. An admin can have the provider mark it'],
     [{ email_verified: undefined }, 'has not verified'],
     [{ email: 'ada\nlevel=INFO' }, 'check username_claim'],
     [{ email: '<script>', groups: 'sre-fans' }, '&#60;script&#62; has no role'],

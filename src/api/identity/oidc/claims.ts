@@ -76,7 +76,8 @@ function claimAt(claims: unknown, path: string): unknown {
  */
 function isVerified(claims: Claims): boolean {
   const { email, email_verified, xms_edov, tid, iss, idp = iss, upn, preferred_username } = claims
-  const statement = email_verified ?? xms_edov
+  // For some accounts, Entra ID sends this boolean as "1".
+  const statement = email_verified ?? (xms_edov === '1' || xms_edov)
   if (statement !== undefined) return isTrue(statement)
   const signInName = upn ?? preferred_username
   const isMember = typeof tid === 'string' && idp === iss
@@ -84,7 +85,8 @@ function isVerified(claims: Claims): boolean {
 }
 
 function adviceOnVerification({ email_verified, xms_edov, tid }: Claims): string {
-  if ((email_verified ?? xms_edov) !== undefined) return ''
+  if ((email_verified ?? xms_edov) !== undefined)
+    return ' An admin can have the provider mark it as verified (in authentik, with a scope mapping for email), or set username_claim to one that users cannot edit.'
   return tid === undefined
     ? ' It sends no claim email_verified: an admin can set username_claim to one that users cannot edit, such as upn.'
     : ' An admin can add the optional claim xms_edov to the ID token in Entra ID, or set another username_claim.'

@@ -126,8 +126,9 @@ function clientAuthentication(config: OidcConfig, metadata: openid.ServerMetadat
  * quoted.
  */
 export function describeLoginError(error: unknown): string {
-  if (error instanceof openid.WWWAuthenticateChallengeError)
-    return 'The identity provider does not accept Tocsin: check client_id and client_secret.'
+  const isInvalidClient = error instanceof openid.ResponseBodyError && error.error === 'invalid_client'
+  if (isInvalidClient || error instanceof openid.WWWAuthenticateChallengeError)
+    return 'The identity provider does not accept Tocsin (invalid_client): check client_id, client_secret and client_auth_method.'
   if (error instanceof openid.AuthorizationResponseError || error instanceof openid.ResponseBodyError)
     return `The identity provider has refused the login${/^[a-z_]{1,32}$/.test(error.error) ? `: ${error.error}` : ''}.`
   const cause = error instanceof openid.ClientError && error.cause instanceof Error ? error.cause : error

@@ -1,7 +1,8 @@
 # The image has the layout of Alertmanager's: /bin/alertmanager and /bin/amtool, the tools of BusyBox, the configuration in /etc/alertmanager,
 # and the state in /alertmanager. Arguments are flags of the server. It runs as user 1000, and writes only to /alertmanager.
 
-FROM node:26.13.1-bookworm-slim AS build
+# The tag has no patch level, so that `docker build --pull` gets the security releases of Node.js.
+FROM node:26-bookworm-slim AS build
 WORKDIR /build
 # Packages come first, so their layer is rebuilt only when the lock file changes.
 COPY package.json package-lock.json .npmrc ./
@@ -21,7 +22,7 @@ COPY docs/reference/openapi.gen.json /app/docs/reference/
 # Files keep the permissions that they have in the clone, which depend on its owner's umask.
 RUN mv dist /app/dist && chmod +x /app/bin/tocsin && chmod -R u=rwX,go=rX /app
 
-FROM node:26.13.1-bookworm-slim
+FROM node:26-bookworm-slim
 LABEL org.opencontainers.image.title="Tocsin" \
       org.opencontainers.image.description="A drop-in replacement for Prometheus Alertmanager" \
       org.opencontainers.image.licenses="Apache-2.0"
@@ -39,9 +40,9 @@ COPY --from=build /app /app
 COPY --from=build --chown=1000:1000 /app/config/alertmanager.yml /etc/alertmanager/alertmanager.yml
 # A number, which Kubernetes needs to verify that it is not root.
 USER 1000:1000
-# Fills the compile cache, which speeds up every start: the server loads all of its code before it misses its configuration. The cache is
-# read-only afterwards.
-RUN ! alertmanager --config.file=missing --storage.path=/tmp/none \
+# Fills the compile cache, which speeds up every start: the server loads all of its code before it misses its configuration. That error
+# is expected, and so hidden. The cache is read-only afterwards.
+RUN ! alertmanager --config.file=missing --storage.path=/tmp/none 2>/dev/null \
  && amtool check-config /etc/alertmanager/alertmanager.yml \
  && chmod -R a-w /app/.cache
 WORKDIR /alertmanager

@@ -42,7 +42,7 @@ services:
   # The containers run as other users than the owner of the clone, whose umask may hide config/demo from them. `z` does the same for SELinux.
   # Only the folder and the demo's own files become readable for everyone. A file that you add, such as a password, keeps its mode.
   permissions:
-    image: node:26.13.1-bookworm-slim
+    image: node:26-bookworm-slim
     command: >-
       find /demo -regextype egrep
       -regex '/demo(/(alertmanager|prometheus|rules|kubernetes-rules|views)[.]yml|/webhook-receiver[.]mjs)?'
@@ -107,7 +107,7 @@ services:
 
   webhook:
     <<: *restricted
-    image: node:26.13.1-bookworm-slim
+    image: node:26-bookworm-slim
     command: [node, /demo/webhook-receiver.mjs]
     environment: { HOST: 0.0.0.0 }
     ports: ['127.0.0.1:${WEBHOOK_PORT:-5001}:5001']

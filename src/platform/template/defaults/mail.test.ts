@@ -135,6 +135,10 @@ test('no link has a full URL as its text, which spam filters punish', () => {
   expect(texts).toEqual(['wiki.internal/disks', 'Open in Alertmanager', 'localhost:3000/d', 'Source', 'Silence'])
 })
 
+test('an alert adds no invisible text, which spam filters punish', () => {
+  expect(mailOf({ alerts: [{}, {}] }).split('<table')[3]).not.toMatch(/font-size:0\b/)
+})
+
 test('links to the silence form have a matcher for each label', () => {
   const labels = { alertname: 'a', 'b c': 'd', quotes: `"'\\`, lines: 'e\nf', url: '/?&#%+=,}{', ünï: '😀' }
   const mail = mailOf({ groupLabels: { alertname: 'a' }, alerts: [{ labels }] })

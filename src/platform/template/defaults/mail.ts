@@ -74,13 +74,16 @@ const annotations =
 /** Prints the colour of an alert: that of its severity if it is firing, and otherwise the colour of resolved alerts. */
 const stateColor = `{{ if $isFiring }}${call('__mail_color', '.Labels.severity')}{{ else }}${severityColors.resolved}{{ end }}`
 
-/** Renders one alert. Expects `.alert`, and `.all`, the data of the whole notification. */
+/**
+ * Renders one alert. Expects `.alert`, and `.all`, the data of the whole notification. The coloured bar's font size is
+ * not 0, because rspamd adds points for each invisible text.
+ */
 const alert = `{{ $all := .all }}{{ $isFiring := eq .alert.Status "firing" }}{{ with .alert -}}
 {{ $labels := (.Labels.Remove $all.CommonLabels.Names).Remove (stringSlice "alertname" "severity") -}}
 {{ $annotations := .Annotations.Remove $all.CommonAnnotations.Names -}}
 <tr><td class="pad" style="padding:8px 24px 0">
 <table role="presentation" width="100%" cellpadding="0" cellspacing="0" border="0"><tr>
-<td width="4" bgcolor="${stateColor}" style="width:4px;background-color:${stateColor};border-radius:2px;font-size:0">&nbsp;</td>
+<td width="4" bgcolor="${stateColor}" style="width:4px;background-color:${stateColor};border-radius:2px;font-size:1px">&nbsp;</td>
 <td style="${styles.alert}">
 <span style="${styles.chip};background-color:${stateColor}">{{ if not $isFiring }}resolved{{ else if .Labels.severity }}{{ .Labels.severity }}{{ else }}firing{{ end }}</span>
 {{- if not $all.CommonLabels.alertname }}&ensp;<span class="ink" style="${styles.strong}">{{ .Labels.alertname }}</span>{{ end }}

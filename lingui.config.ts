@@ -10,7 +10,11 @@ export default defineConfig({
   catalogs: [
     {
       path: '<rootDir>/src/ui/i18n/catalogues/{locale}',
-      include: ['<rootDir>/src/ui', '<rootDir>/src/features/*/*-text.ts'],
+      include: [
+        '<rootDir>/src/ui',
+        '<rootDir>/src/features/*/*-text.ts',
+        '<rootDir>/src/model/matchers/typed-matchers.ts',
+      ],
       exclude: ['**/*.test.ts'],
     },
   ],

@@ -102,9 +102,9 @@ describe('the list', () => {
     await using opened = await fixture.open('/alerts')
     const { page } = opened
     for (const [state, count] of [
-      ['silenced', 1],
-      ['inhibited', 1],
-      ['muted', 1],
+      ['Silenced', 1],
+      ['Inhibited', 1],
+      ['Muted', 1],
     ]) {
       await page.getByText(`${state} ${count}`, { exact: true }).waitFor()
     }
@@ -112,7 +112,7 @@ describe('the list', () => {
     await page.getByRole('checkbox', { name: 'active 4' }).uncheck()
     expect(hash(page)).toBe('#/alerts?active=false&silenced=true')
     await linesOf(page).first().click()
-    await page.getByRole('link', { name: 'Its silence' }).click()
+    await page.getByRole('link', { name: 'View silence' }).click()
     await page.waitForURL(/#\/silences\/[0-9a-f-]{36}$/)
     await page.goBack()
     await page.getByRole('checkbox', { name: 'silenced' }).uncheck()
@@ -240,7 +240,7 @@ test('receiver, grouping and order are stored in the URL', async () => {
   await using opened = await fixture.open('/alerts')
   const { page } = opened
   await chooseInView(page, 'Receiver', 'db')
-  await chooseInView(page, 'Sort by', 'newest')
+  await chooseInView(page, 'Sort by', 'Newest')
   await chooseInView(page, 'Group by', 'instance')
   await expect
     .poll(() => hash(page))

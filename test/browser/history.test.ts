@@ -68,7 +68,7 @@ describe('the list', () => {
     expect(await entries(page).last().innerText()).toMatch(/The server started/)
     await toggle(page, 'ops · silenced by')
     await entry(page, 'ops was not notified: silenced by').getByRole('link', { name: 'new disks' }).click()
-    await page.getByRole('heading', { name: 'Active silence' }).waitFor()
+    await page.getByRole('heading', { name: 'new disks <b>arrive</b>' }).waitFor()
     expect(opened.complaints).toEqual([])
   })
 
@@ -189,7 +189,7 @@ describe('the search', () => {
     await using opened = await fixture.open('/history')
     const { page } = opened
     await entries(page).first().waitFor()
-    await page.getByText('failures', { exact: true }).click()
+    await page.getByText('Failures', { exact: true }).click()
     await expect.poll(() => entries(page).count()).toBe(1)
     await page.getByLabel('Receiver', { exact: true }).selectOption('broken')
     await page.getByLabel('Time', { exact: true }).selectOption('hour')
@@ -225,7 +225,7 @@ describe('the search', () => {
     await page.getByRole('navigation').getByRole('link', { name: 'History' }).click()
     await page.getByText('--history.retention=30d').waitFor()
     status = 400
-    await page.getByText('alerts', { exact: true }).click()
+    await page.getByRole('radiogroup').getByText('Alerts', { exact: true }).click()
     await page.getByRole('alert').getByText('too slow').waitFor()
   })
 })
@@ -249,7 +249,7 @@ test('a group, an alert, a silence and a receiver lead to their history', async 
   await page.getByRole('main').getByRole('link', { name: 'History' }).click()
   await entry(page, 'ops · silenced by').getByText('Quiet').waitFor()
   await page.goBack()
-  await page.getByRole('region', { name: 'Alerts it silenced' }).getByRole('link', { name: 'Quiet' }).waitFor()
+  await page.getByRole('region', { name: 'Suppressed notifications' }).getByRole('link', { name: 'Quiet' }).waitFor()
   await page.goto(`${fixture.router.url}/#/status`)
   await page.getByRole('link', { name: 'History of broken' }).click()
   await entry(page, 'ECONNREFUSED').waitFor()

@@ -31,7 +31,7 @@ test('10,000 silences', { timeout: 240_000 }, async () => {
   const lines = page.locator('button[data-silence]')
   await lines.first().waitFor()
   expect(await lines.count()).toBeLessThan(80)
-  await page.getByText(`current ${many.toLocaleString('en')}`, { exact: true }).waitFor()
+  await page.getByText(`Current ${many.toLocaleString('en')}`, { exact: true }).waitFor()
 
   await page.getByRole('searchbox').fill('Alert9999')
   await expect.poll(() => lines.count()).toBe(1)

@@ -41,7 +41,7 @@ test('notifies once of new alerts that match the filter and are severe enough', 
   const shown = (): Promise<readonly string[]> => page.evaluate(() => (window as unknown as { shown: string[] }).shown)
   await page.getByRole('button', { name: 'Help and settings' }).click()
   await page.getByRole('checkbox', { name: /^Desktop notifications/ }).check()
-  await page.getByLabel('Severity').selectOption('critical and warning')
+  await page.getByLabel('Severity').selectOption('Critical and warning')
   expect(await seriousFaults(page)).toEqual([])
   await page.getByRole('button', { name: 'Close' }).click()
   await createSilences(fixture)

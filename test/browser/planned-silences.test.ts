@@ -50,9 +50,9 @@ test('one person silences two hosts for a night from suggestions, and another fi
   expect(await preview(page).innerText()).not.toContain('spelling')
   expect(await seriousFaults(page)).toEqual([])
 
-  await page.getByText('later', { exact: true }).click()
+  await page.getByText('Later', { exact: true }).click()
   await page.getByLabel('Start time').fill(`${tomorrow}T21:00`)
-  await page.getByText('custom end').click()
+  await page.getByText('Custom end').click()
   await page.getByLabel('End', { exact: true }).fill(`${tomorrow}T01:00`)
   await page.getByText('The end must be after the start.').waitFor()
   await page.getByRole('button', { name: 'End the next day' }).click()
@@ -61,7 +61,7 @@ test('one person silences two hosts for a night from suggestions, and another fi
   await page.getByLabel('Creator').fill('planner')
   await page.getByLabel('Comment').fill('new disks')
   await submit(page)
-  await page.getByText(`${tomorrow} 22:00, for 4 h`).waitFor()
+  await page.getByText(new RegExp(`^\\w{3} ${Number(tomorrow.slice(8))} .* 22:00, for 4 h$`)).waitFor()
 
   await using second = await fixture.open('/silences/new?filter={job="other"}', { timezoneId: 'UTC' })
   await second.page.getByLabel('Creator').fill('night shift')
@@ -107,7 +107,7 @@ test("an edit of a colleague's silence names the alerts that it releases, takes 
   await enter(page, 'instance!=web-2')
   await page.getByRole('region', { name: 'Alerts that will no longer be silenced' }).getByText('web-2').waitFor()
   await submit(page)
-  await page.getByRole('heading', { name: 'Active silence' }).waitFor()
+  await page.getByText('Active', { exact: true }).waitFor()
   const successor = page.url()
   await page.goto(`${fixture.router.url}/#/silences/${silenceID}`)
   await page.getByRole('link', { name: 'Open the new silence' }).click()
@@ -116,4 +116,20 @@ test("an edit of a colleague's silence names the alerts that it releases, takes 
   await page.getByText(/^Someone replaced a silence created by colleague \(matchers were /).waitFor()
   await page.goto(`${fixture.router.url}/#/silences/new`)
   expect(await page.getByLabel('Creator').inputValue()).toBe('')
+})
+
+test.each([
+  [1280, 600],
+  [390, 664],
+])('in a window of %i×%i, the button of a planned silence is in sight, on one line', async (width, height) => {
+  await using opened = await fixture.open('/silences/new?filter={instance="db-7"}', { viewport: { width, height } })
+  const { page } = opened
+  await page.getByText('Later', { exact: true }).click()
+  await page.getByText('Custom end').click()
+  await page.getByLabel('Start time').fill('2099-01-10T22:00')
+  await page.getByText('Sat 10 Jan 2099 22:00 to 23:00, for 1 h.').waitFor()
+  await page.evaluate(() => scrollTo(0, 0))
+  const button = await page.locator('main [type=submit]').boundingBox()
+  expect(button?.height).toBe((await page.getByRole('button', { name: 'Cancel' }).boundingBox())?.height)
+  expect((button?.y ?? height) + (button?.height ?? 0)).toBeLessThanOrEqual(height)
 })

@@ -165,12 +165,12 @@ describe('the page', () => {
       timezoneId: 'UTC',
     })
     const { page } = opened
-    await page.getByText('Muted by weekend until 2026-11-22 23:00').waitFor()
+    await page.getByText('Muted by weekend until Sun 22 Nov 23:00').waitFor()
     await page.getByLabel('Evaluation time').fill('2026-11-24T10:00')
     await page.getByText('Muted by weekend until').waitFor({ state: 'detached' })
     expect(hash(page)).toContain('at=2026-11-24T10:00:00.000Z')
     await page.goto(`${fixture.router.url}/#/routes?filter={team="day"}&at=2026-11-24T18:00:00.000Z`)
-    await page.getByText('Notifies only during office: muted until 2026-11-25 09:00').waitFor()
+    await page.getByText('Notifies only during office: muted until Wed 25 Nov 09:00').waitFor()
     await page.getByRole('button', { name: 'Now', exact: true }).click()
     await page.getByRole('button', { name: 'Evaluate at another time' }).waitFor()
   })
@@ -218,9 +218,9 @@ test('the page and the command line show who is on call, and until when', async 
   const { page } = opened
   await page.getByText(/^active until/).waitFor()
   expect(await page.getByText(/^(active|muted) until/).allTextContents()).toEqual([
-    'active until 2027-03-29 07:00',
-    'muted until 2027-03-29 07:00',
-    'muted until 2027-04-05 07:00',
+    'active until Mon 29 Mar 07:00',
+    'muted until Mon 29 Mar 07:00',
+    'muted until Mon 5 Apr 07:00',
   ])
   expect(await page.getByText('notified', { exact: true }).count()).toBe(1)
   expect(await seriousFaults(page)).toEqual([])

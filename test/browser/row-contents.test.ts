@@ -117,11 +117,20 @@ test('on a phone, the text of a row has two lines, and an alert without a severi
   expect(await opened.page.locator('main span[data-severity]:empty').count()).toBe(0)
 })
 
-test('the history has the summary of an alert that has fired, and its places last', async () => {
-  await fixture.fire({
-    labels: { alertname: 'Restarting', pod: 'cart-1', cluster: 'eu', team: 'shop' },
-    annotations: { summary: 'The pod keeps restarting' },
-  })
-  await using opened = await fixture.open('/history?show=alerts&filter={alertname="Restarting"}')
-  await opened.page.getByText(/^The pod keeps restarting · team=shop · (cluster=)?eu$/).waitFor()
-})
+test.each([
+  ['Restarting', 'Pod is crash looping.', ''],
+  ['RestartingAgain', 'Pod cart-1 is crash looping.', ''],
+  ['RestartingOften', 'Container sidecar is crash looping.', 'Container sidecar is crash looping. · '],
+])(
+  'the history shows the namespace of %s, and its summary only if that adds a label',
+  async (alertname, summary, shown) => {
+    const labels = { alertname, pod: 'cart-1', namespace: 'shop', cluster: 'eu', container: 'sidecar' }
+    await fixture.fire({ labels, annotations: { summary } })
+    await using opened = await fixture.open(`/history?show=alerts&filter={alertname="${alertname}"}`)
+    const line = opened.page.getByRole('button', { name: /Fired/ })
+    const details = (await line.innerText()).split('\n').at(-1)
+    expect(details?.replace(/\w+=/g, '')).toBe(`${shown}shop · sidecar · eu`)
+    await line.click()
+    await opened.page.getByText(summary, { exact: true }).waitFor()
+  },
+)

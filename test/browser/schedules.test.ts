@@ -69,7 +69,7 @@ test('the options of a silence become annotations', async () => {
   const { page } = opened
   await page.getByText('Expiry and reminders').click()
   await page.getByLabel('Expire when no alert').selectOption('15m')
-  await page.getByLabel('Notify again').selectOption('yes')
+  await page.getByLabel('Notify again').selectOption('Yes')
   expect(await accessibilityFaults(page)).toEqual([])
   await page.locator('button[type=submit]').click()
   await expect

@@ -151,16 +151,15 @@ describe('a new silence', () => {
     await fillCreatorAndComment(page)
     const start = new Date(Date.now() + 26 * hour).toISOString().slice(0, 16)
     const end = new Date(Date.now() + 28 * hour).toISOString().slice(0, 16)
-    await page.getByText('later', { exact: true }).click()
+    await page.getByText('Later', { exact: true }).click()
     await page.getByLabel('Start time').fill(start)
-    await page.getByText('custom end').click()
+    await page.getByText('Custom end').click()
     await page.getByLabel(/^End/).fill('2020-01-01T00:00')
     await button(page).click()
     await page.getByText('The end is in the past.').waitFor()
     await page.getByLabel(/^End/).fill(end)
-    expect(await button(page).innerText()).toBe(
-      `Silence 6 alerts from ${start.replace('T', ' ')} until ${end.replace('T', ' ')}`,
-    )
+    expect(await button(page).innerText()).toBe('Silence 6 alerts')
+    await page.getByText(new RegExp(`^\\w{3} \\d.* ${start.slice(11)} to .*${end.slice(11)}, for 2 h\\.$`)).waitFor()
     await button(page).click()
     await expect.poll(async () => (await all()).length).toBe(1)
     expect((await all())[0]).toMatchObject({
@@ -362,7 +361,7 @@ test.each([
   const { page } = opened
   await preview(page).getByText('Silences 12 of 18').waitFor()
   await page.getByRole('button', { name: 'Add annotation' }).click()
-  await page.getByText('custom end').click()
+  await page.getByText('Custom end').click()
   // axe finds a field too small that happens to be scrolled halfway behind the bar with the submit button.
   await page.setViewportSize({ ...viewport, height: 1600 })
   expect(await seriousFaults(page)).toEqual([])

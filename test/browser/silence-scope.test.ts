@@ -90,7 +90,7 @@ test('when the pod becomes a pattern, the preview offers to remove the uid', asy
 test("a group's silence covers the pod that replaces one of its pods, and the form says so", async () => {
   await using opened = await fixture.open('/alerts?filter={alertname="CrashLooping"}')
   await opened.page.getByRole('link', { name: 'Silence 5', exact: true }).click()
-  await opened.page.getByText('future alerts that match, even with a different pod').waitFor()
+  await opened.page.getByText('future alerts with a different pod').waitFor()
   await save(opened.page, 'the group')
   const next = { alertname: 'CrashLooping', namespace: 'shop', pod: 'cart-9', uid: 'u9' }
   expect(await areSilenced(next, { ...next, namespace: 'bank' })).toEqual([true, false])
@@ -101,7 +101,7 @@ test('the form asks for the label of a host without alerts', async () => {
   const { page } = opened
   await page.getByRole('combobox', { name: 'Matchers' }).fill('db-7.corp.example:9100')
   await page.keyboard.press('Enter')
-  await page.getByText('Which label has the value').waitFor()
+  await page.getByText('Match db-7.corp.example:9100 against:').waitFor()
   await page.getByRole('button', { name: 'instance="db-7.corp.example:9100"' }).click()
   expect(await save(page, 'a healthy host')).toEqual(['instance'])
 })

@@ -87,12 +87,10 @@ describe('the list', () => {
     const textOf = async (index: number): Promise<string | undefined> =>
       (await page.getByRole('listitem').allInnerTexts())[index]?.replace(/\s+/g, ' ')
     await expect.poll(() => textOf(0)).toMatch(/^Disk new disks, see .*ann 2 h 59 m left Extend.* anywhere 2 alerts$/)
-    await expect
-      .poll(() => textOf(1))
-      .toMatch(/^Any alert .*idle ?bob 1 d 5 h left Extend.* cluster=eu 1 team=db no alerts$/)
-    for (const state of ['current 3', 'expired 1']) await page.getByText(state, { exact: true }).waitFor()
+    await expect.poll(() => textOf(1)).toMatch(/^cluster=eu 1 idle ?bob 1 d 5 h left Extend.* team=db no alerts$/)
+    for (const state of ['Current 3', 'Expired 1']) await page.getByText(state, { exact: true }).waitFor()
     expect(await textOf(2)).toMatch(/^Planned Lag later.*\d, for 1 h .* 1 alert$/)
-    await page.getByText('expired 1', { exact: true }).click()
+    await page.getByText('Expired 1', { exact: true }).click()
     await lineOf(page, 'Gone').getByRole('link', { name: 'Recreate' }).waitFor()
     expect(opened.complaints).toEqual([])
   })
@@ -115,8 +113,8 @@ describe('the list', () => {
     expect(await page.getByRole('searchbox').inputValue()).toBe('')
     await chooseInView(page, 'Creator', 'bob')
     await expect.poll(() => lines(page).count()).toBe(2)
-    await chooseInView(page, 'Creator', 'all')
-    await chooseInView(page, 'Sort by', 'last updated')
+    await chooseInView(page, 'Creator', 'All')
+    await chooseInView(page, 'Sort by', 'Last updated')
     await expect.poll(async () => (await lines(page).first().innerText()).includes('eu 1')).toBe(true)
     expect(hash(page)).toBe('#/silences?order=newest')
   })
@@ -130,10 +128,10 @@ describe('the list', () => {
     expect(await page.getByText('javascript:alert(1)').evaluate((element) => element.closest('a'))).toBeNull()
     const [id = ''] = (await page.locator('a.mono').allInnerTexts()) as readonly string[]
     await page.locator('a.mono').click()
-    await page.getByRole('heading', { name: 'Active silence' }).waitFor()
+    await page.getByText('Active', { exact: true }).waitFor()
     expect(hash(page)).toBe(`#/silences/${id}`)
-    await page.getByRole('region', { name: 'Silenced alerts' }).getByText('2 alerts').waitFor()
-    await page.getByRole('link', { name: 'Show alerts' }).click()
+    await page.getByRole('region', { name: 'Silenced now' }).getByText('2 alerts').waitFor()
+    await page.getByRole('link', { name: 'Show in Alerts' }).click()
     await page.waitForURL(/#\/alerts\?filter=/)
     await page.goto(`${fixture.router.url}/#/silences/00000000-0000-0000-0000-000000000000`)
     await page.getByRole('heading', { name: 'Silence not found' }).waitFor()
@@ -168,7 +166,7 @@ describe('the actions', () => {
     const { page } = opened
     await page.getByRole('button', { name: 'Extend alertname="Extend"' }).click()
     await page.getByRole('menuitem', { name: choice }).click()
-    await page.getByText(/^Extended until \d/).waitFor()
+    await page.getByText(/^Extended until .*\d:\d/).waitFor()
     expect(await hoursLeft(id)).toBe(hours)
     await page.getByRole('button', { name: 'Undo' }).click()
     await page.getByText('Undone', { exact: true }).waitFor()
@@ -368,7 +366,7 @@ test('hostile text stays text in every field', async () => {
   for (const line of await lines(page).all()) await line.click()
   for (const id of ids) {
     await page.goto(`${fixture.router.url}/#/silences/${id}`)
-    await page.getByRole('heading', { name: 'Active silence' }).waitFor()
+    await page.getByText('Active', { exact: true }).waitFor()
     await page.goto(`${fixture.router.url}/#/silences/${id}/edit`)
     await page.getByRole('button', { name: /^Update silence/ }).waitFor()
   }

@@ -15,6 +15,7 @@ beforeAll(async () => {
   await fixture.fire(...instances.map((instance) => ({ labels: { alertname: 'Slow', instance, env: 'prod' } })), {
     labels: { alertname: 'NotReady', node: 'kube-2' },
   })
+  await fixture.fire({ labels: { alertname: 'OldKernel', nodename: 'ci-1' } })
 })
 
 afterAll(() => fixture?.[Symbol.asyncDispose]())
@@ -122,6 +123,21 @@ test('a further host joins the others, even if it is known as the value of anoth
   await suggestion(page, 'kube-1, kube-2').waitFor()
 })
 
+test.each([
+  ['an exact value', 'build-1', 'build-1'],
+  ['a pattern', 'build-2(:[0-9]+)?', 'build-2:9100'],
+])('a host that is known as a nodename joins the instance that %s names', async (_, value, instance) => {
+  await using opened = await fixture.open(`/silences/${await createSilence(value, 'kernels')}/edit`)
+  const { page } = opened
+  await enter(page, 'ci-1')
+  const offers = page.getByText('Match ci-1 against:').getByRole('button')
+  await offers.first().waitFor()
+  expect((await offers.allInnerTexts()).slice(0, 2)).toEqual([expect.stringMatching(/^instance/), 'nodename="ci-1"'])
+  await offers.first().click()
+  await save(page)
+  expect(await silencedAmong(instance, 'ci-1:9100', 'ci-10:9100')).toEqual([instance, 'ci-1:9100'])
+})
+
 test("a typed matcher stays as it is, and a user's own pattern still narrows", async () => {
   await using opened = await fixture.open('/silences/new')
   const { page } = opened
@@ -144,6 +160,39 @@ test('the list names the hosts of a silence, and a click shows the pattern', asy
   await line('new cards').getByText('(:[0-9]+)?').waitFor()
 })
 
+test('the list says "any port" only if that holds for every host', async () => {
+  const patterns = { exact: 'db-9', pattern: 'db-9(:[0-9]+)?', mixed: 'db-8|db-9(:[0-9]+)?' }
+  for (const [kind, value] of Object.entries(patterns)) await createSilence(value, `ports: ${kind}`)
+  await using opened = await fixture.open('/silences?search=ports:')
+  const textOf = (kind: string) =>
+    opened.page
+      .getByRole('listitem')
+      .filter({ hasText: `ports: ${kind}` })
+      .innerText()
+  expect(await textOf('pattern')).toMatch(/^instance=db-9\b.*Any port, any alert/s)
+  expect(await textOf('exact')).not.toMatch(/any port/i)
+  expect(await textOf('mixed')).toContain('2 hosts, any alert')
+})
+
+test('the page of a silence folds a long list of hosts, and its line leaves the comment in its column', async () => {
+  const hosts = Array.from({ length: 500 }, (_, index) => `worker-${index}`)
+  const id = await createSilence(`(${hosts.join('|')})(:[0-9]+)?`, 'move: all racks')
+  await createSilence('worker-0', 'move: one rack')
+  await using opened = await fixture.open('/silences?search=move:')
+  const { page } = opened
+  const startOf = async (comment: string) => (await page.getByText(comment).boundingBox())?.x
+  expect(await startOf('all racks')).toBe(await startOf('one rack'))
+  await page.goto(`${fixture.router.url}/#/silences/${id}`)
+  await page.getByRole('heading', { name: 'move: all racks', level: 1 }).waitFor()
+  const card = page.getByRole('region', { name: 'Matchers' })
+  expect(await card.innerText()).toMatch(
+    /worker-19 and 480 more \(any port\)\s+Show all values and the pattern\s+Start/,
+  )
+  await card.getByText('Show all').click()
+  await expect.poll(() => card.innerText()).toMatch(/worker-498, worker-499 \(any port\).*\(:\[0-9]\+\)\?/s)
+  expect(await accessibilityFaults(page)).toEqual([])
+})
+
 test("an alert's details name its silence by the comment, once", async () => {
   await createSilence('ldap-1(:[0-9]+)?', 'new certificates')
   await silencedAmong('ldap-1:9100')
@@ -163,11 +212,20 @@ test('if a search takes several silences, the offer for the host comes first, an
   await using opened = await fixture.open('/alerts?search=nas-1')
   const { page } = opened
   await page.getByRole('link', { name: 'Silence these 2' }).click()
-  const summary = page.getByText('This takes 2 silences')
+  const summary = page.getByText('Creates 2 silences')
   await summary.waitFor()
-  expect(await page.locator('form').innerText()).toMatch(/All alerts with instance nas-1\s+This takes 2 silences/)
+  expect(await page.locator('form').innerText()).toMatch(/All alerts with instance nas-1\s+Creates 2 silences/)
   expect(await page.getByRole('combobox', { name: /Matchers|Silence no/ }).count()).toBe(0)
   expect(await accessibilityFaults(page)).toEqual([])
   await summary.click()
   await page.getByRole('combobox', { name: 'Silence no. 2' }).waitFor()
+})
+
+test('two silences with one matcher each are not collapsed', async () => {
+  await fixture.fire({ labels: { alertname: 'Frozen' } }, { labels: { volume: 'Frozen' } })
+  await using opened = await fixture.open('/alerts?search=Frozen')
+  const { page } = opened
+  await page.getByRole('link', { name: 'Silence these 2' }).click()
+  await page.getByRole('combobox', { name: 'Silence no. 2' }).waitFor()
+  await page.getByText('Creates 2 silences.', { exact: true }).waitFor()
 })

@@ -67,7 +67,7 @@ test.each([
   await type(opened.page, words)
   await opened.page.getByRole('link', { name: `Silence these ${count}` }).click()
   await opened.page.getByRole('button', { name: `Silence ${count} alerts` }).waitFor()
-  expect((await chips(opened.page)).join()).toMatch(/^alertname="Kube/)
+  expect((await chips(opened.page)).join()).toMatch(/^alertname=Kube/)
 })
 
 test('the exact name of an alert becomes a matcher', async () => {
@@ -86,7 +86,7 @@ test('the silence of a group has its labels, its names and the filter, and so co
     .click()
   await expect
     .poll(async () => (await chips(opened.page)).sort())
-    .toEqual(['alertname="KubePodCrashLooping"', 'namespace!=""', 'namespace="checkout"', 'team="shop"'])
+    .toEqual(['alertname=KubePodCrashLooping', 'namespace!=""', 'namespace=checkout', 'team=shop'])
 })
 
 test('an opened alert fits on half a screen', async () => {

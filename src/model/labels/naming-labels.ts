@@ -113,13 +113,18 @@ export function namingLabels(
 
 function rankOf(name: string, labels: NamedValues, text: string): number {
   const value = labels.get(name)
-  const isNamed = (): boolean => value !== '' && text.split(value).some(endsBetweenWords)
+  const isNamed = (): boolean => mentions(text, value)
   // `id` is often a hash, but may be the guest `qemu/104`. A single character is in many texts by chance.
   if (isMinor(name)) return name === 'id' && value.length > 1 && isNamed() ? Rank.named : Rank.minor
   if (isExporterLabel(name, labels)) return Rank.exporters
   if (partNames.includes(name)) return Rank.part
   if (isNamed()) return Rank.named
   return isIdentifying(name) ? Rank.known : Rank.unknown
+}
+
+/** Whether a text has a label's value as words of their own. */
+export function mentions(text: string, value: string): boolean {
+  return value !== '' && text.split(value).some(endsBetweenWords)
 }
 
 /** Whether what stood between a piece of a text and the one before it was a word of its own, and no part of a URL. */

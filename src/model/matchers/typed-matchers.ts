@@ -1,6 +1,7 @@
 // Reads matchers as people type them, and labels as Tocsin, Prometheus and Grafana print them. Alertmanager's grammars
 // (matcher-parser.ts) read some of these texts differently: `a=b c=d` is one matcher there.
 
+import { t } from '#translate'
 import { goUnquote } from '../../formats/go/text/unquote.ts'
 import { errorMessage } from '../error-message.ts'
 import { Matcher, type MatchType } from './matcher.ts'
@@ -17,7 +18,7 @@ const operator = '=~|!~|!=|==?'
 const separators = /(?:[\s,;，·•]|[-*](?=\s))*/uy
 const head = new RegExp(String.raw`(${name})[ \t]*(${operator})[ \t]*`, 'uy')
 const quotedValue = new RegExp(quoted, 'uy')
-const furtherValue = new RegExp(` or (${quoted})`, 'uy')
+const furtherValue = new RegExp(` (?:or|或) (${quoted})`, 'uy')
 /** A value without quotes ends with its line, or where another matcher begins. */
 const endOfValue = new RegExp(
   String.raw`[\s,;，]*(?:\n|$)|(?:[\s,;，]|\s[·•-]\s)+(?=(?:${name})[ \t]*(?:${operator}))`,
@@ -50,7 +51,7 @@ export function readTypedMatchers(typed: string): readonly Matcher[] {
 export function matcherText(matcher: Matcher): string {
   const [first, ...others] = matcher.onlyValues ?? []
   if (first === undefined || others.length === 0) return String(matcher)
-  return [new Matcher('=', matcher.name, first), ...others.map((value) => JSON.stringify(value))].join(' or ')
+  return [new Matcher('=', matcher.name, first), ...others.map((value) => JSON.stringify(value))].join(` ${t`or`} `)
 }
 
 /** Removes the backticks in which a chat shows code. Those around a value, after its operator, stay. */

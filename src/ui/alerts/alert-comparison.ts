@@ -28,6 +28,8 @@ export interface LineLabel {
   readonly value: string
   /** The value without what the other lines have too. */
   readonly short: string
+  /** For a matcher: what follows its values, such as `(any port)`. */
+  readonly note?: string | undefined
   /** Whether users understand the value without the name of the label. */
   readonly isNameOptional: boolean
 }

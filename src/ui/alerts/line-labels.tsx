@@ -17,10 +17,11 @@ export function LineLabels({ labels, styles = {}, hasColumns = false }: LineLabe
   if (labels.length === 0) return null
   return (
     <span className={classes.labels} data-columns={hasColumns}>
-      {labels.map(({ name, operator = '=', value, short, isNameOptional }) => (
+      {labels.map(({ name, operator = '=', value, short, note, isNameOptional }) => (
         <span key={name + value} title={`${name}${operator}"${value}"`} data-color={labelColor(styles, name, value)}>
           {!isNameOptional && <span className="quiet">{name + operator}</span>}
           {withBreaks(short)}
+          {note && <span className="quiet"> {note}</span>}
         </span>
       ))}
     </span>
@@ -29,7 +30,7 @@ export function LineLabels({ labels, styles = {}, hasColumns = false }: LineLabe
 
 /** Labels as `name=value`. */
 export function LabelTags({ labels, styles = {} }: Omit<LineLabelsProps, 'hasColumns'>) {
-  return labels.map(({ name, operator = '=', value, short }) => (
+  return labels.map(({ name, operator = '=', value, short, note }) => (
     <span
       key={name + value}
       className={classes.tag}
@@ -39,6 +40,7 @@ export function LabelTags({ labels, styles = {} }: Omit<LineLabelsProps, 'hasCol
     >
       {name + operator}
       <b>{short}</b>
+      {note && ` ${note}`}
     </span>
   ))
 }

@@ -3,12 +3,12 @@
 import { t } from '@lingui/core/macro'
 import { errorMessage } from '../../model/error-message.ts'
 import { byImportance } from '../../model/labels/distinguishing-labels.ts'
-import { machineNames } from '../../model/labels/naming-labels.ts'
-import { hasPatterns, hostListMatcher, readHostList, splitValues } from '../../model/matchers/host-list.ts'
+import { hostListMatcher, readHostList, splitValues } from '../../model/matchers/host-list.ts'
 import { formatMatchers, Matcher } from '../../model/matchers/matcher.ts'
 import { MatcherSyntaxError, parseMatcher, parseMatchers } from '../../model/matchers/matcher-parser.ts'
 import { readTypedMatchers, withoutBackticks } from '../../model/matchers/typed-matchers.ts'
 import { wildcardMatcher } from '../../model/matchers/wildcards.ts'
+import { hostLabels } from '../silences/host-words.ts'
 import type { LabelVocabulary } from './vocabulary.ts'
 
 export type Chip =
@@ -71,18 +71,12 @@ export function parseTyped(typed: string, vocabulary: LabelVocabulary): readonly
 
 /**
  * Like `parseTyped`, for a silence. An unknown word becomes the name of an alert only if it is written like `DiskFull`.
- * A silence for `alertname="db-7"` would look right, and match nothing. And `db-1` is ambiguous if a ping has that
- * instance, but an exporter has `db-1:9100`.
- * @param present the other chips. If they list hosts as `instance`, a further host must not become a `node`
+ * A silence for `alertname="db-7"` would look right, and match nothing. And a host never gets a label by itself: next
+ * to `instance="db-1"`, the matcher `nodename="web-1"` would silence neither host.
  */
-export function parseTypedStrictly(
-  typed: string,
-  vocabulary: LabelVocabulary,
-  present: readonly Chip[] = [],
-): readonly Chip[] {
+export function parseTypedStrictly(typed: string, vocabulary: LabelVocabulary): readonly Chip[] {
   const withoutLabel = (text: string): Chip => ({ text, error: t`The label is missing.`, position: undefined })
   if (isListOfWords(typed, vocabulary)) return [withoutLabel(splitValues(typed).join(', '))]
-  const withHosts = matchersOf(present).filter((matcher) => hasPatterns(readHostList(matcher) ?? []))
   return parseTyped(typed, vocabulary).map((chip) => {
     if (chip.matcher?.type !== '=') return chip
     const { name, value } = chip.matcher
@@ -92,7 +86,7 @@ export function parseTypedStrictly(
         ? !/alertname|\{/.test(typed) && !known.has(value) && !/^[A-Z](?=.*[a-z])(?=.*[A-Z])[A-Za-z]+$/.test(value)
         : value === typed.trim() &&
           (known.keys().some((other) => other.startsWith(`${value}:`)) ||
-            (machineNames.includes(name) && withHosts.length > 0))
+            hostLabels.some((label) => vocabulary.counts(label).has(value)))
     return isUnclear ? withoutLabel(value) : chip
   })
 }

@@ -1,4 +1,4 @@
-// Formats numbers and lists in the language of the page.
+// Formats numbers, lists and words in the language of the page.
 
 import { language } from './language.ts'
 
@@ -11,4 +11,9 @@ export function formatNumber(value: number): string {
 /** Joins items as in `a, b, and c`, or as in `a, b, or c`. */
 export function formatList(items: readonly string[], type: 'conjunction' | 'disjunction' = 'conjunction'): string {
   return new Intl.ListFormat(language, { type }).format(items)
+}
+
+/** Begins a text with a capital letter. It is for Tocsin's own words, because users' names must not change. */
+export function capitalized(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1)
 }

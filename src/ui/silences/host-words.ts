@@ -1,10 +1,14 @@
-// Describes a list of hosts without its pattern. The functions are pure.
+// Describes values, and lists of hosts without their patterns. The functions are pure.
 
 import { t } from '@lingui/core/macro'
+import { machineNames } from '../../model/labels/naming-labels.ts'
 import { type ListedHost, readHostList } from '../../model/matchers/host-list.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import { matcherText } from '../../model/matchers/typed-matchers.ts'
 import { naturalKey } from '../natural-key.ts'
+
+/** The labels whose values are hosts. Many alerts have one host in several of them. */
+export const hostLabels: readonly string[] = [...machineNames, 'nodename']
 
 /** The hosts of a list that may be followed by the same. */
 export interface HostGroup {
@@ -22,9 +26,26 @@ export function suggestedHosts(matcher: Matcher): readonly ListedHost[] | undefi
   return hosts?.some(({ suffix }) => suffix !== 'nothing' && suffix !== 'required port') ? hosts : undefined
 }
 
+/** Whether a matcher lists hosts, as exact values or on any port. */
+export function listsHosts(matcher: Matcher): boolean {
+  return (hostLabels.includes(matcher.name) ? readHostList : suggestedHosts)(matcher) !== undefined
+}
+
 /** Returns the name of a host with its domain, such as `db-1.dc.example`. */
 export function hostName({ name, domain }: ListedHost): string {
-  return name + domain || '""'
+  return valueInWords(name + domain)
+}
+
+/** Returns a value in quotes only if it could be misread without them, as in `a=""`, `a="b, c"` or `a="~b"`. */
+export function valueInWords(value: string): string {
+  return /^$|^[\s~=]|\s$|[,"']/.test(value) ? JSON.stringify(value) : value
+}
+
+/** Returns a text such as `db-1, db-2`. Hosts after `maxHosts` are only counted. */
+export function hostNames(hosts: readonly ListedHost[], maxHosts = 10): string {
+  const names = hosts.slice(0, maxHosts).map(hostName).join(', ')
+  const more = hosts.length - maxHosts
+  return more > 0 ? t`${names} and ${more} more` : names
 }
 
 /** Sorts hosts by their names, and groups them by what may follow these. */
@@ -43,17 +64,10 @@ function noteOf({ domain, suffix }: ListedHost): string {
   return domain === '' ? t`(any port)` : t`(any port, domain optional)`
 }
 
-/**
- * Like `matcherText`, but a list of hosts is `instance: db-1, db-2 (any port)`.
- * @param maxHosts of each group. Further hosts are only counted
- */
-export function matcherInWords(matcher: Matcher, maxHosts = 10): string {
+/** Like `matcherText`, but a list of hosts is `instance: db-1, db-2 (any port)`. */
+export function matcherInWords(matcher: Matcher): string {
   const hosts = suggestedHosts(matcher)
   if (hosts === undefined) return matcherText(matcher)
-  const groups = hostGroups(hosts).map(({ hosts, note }) => {
-    const names = hosts.slice(0, maxHosts).map(hostName).join(', ')
-    const more = hosts.length - maxHosts
-    return `${more > 0 ? t`${names} and ${more} more` : names} ${note}`.trim()
-  })
+  const groups = hostGroups(hosts).map(({ hosts, note }) => `${hostNames(hosts)} ${note}`.trim())
   return `${matcher.name}: ${groups.join('; ')}`
 }

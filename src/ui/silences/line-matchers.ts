@@ -1,11 +1,13 @@
-// Arranges the matchers of a silence as the labels of an alert's row are arranged. The function is pure.
+// Arranges the matchers of a silence as the labels of an alert's row are arranged. The functions are pure.
 
+import { plural, t } from '@lingui/core/macro'
 import { byImportance } from '../../model/labels/distinguishing-labels.ts'
-import type { ListedHost } from '../../model/matchers/host-list.ts'
+import { type ListedHost, readHostList } from '../../model/matchers/host-list.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import { compareAlerts, type LineLabel } from '../alerts/alert-comparison.ts'
 import type { Labels } from '../filter/labels.ts'
-import { hostGroups, hostName, suggestedHosts } from './host-words.ts'
+import { capitalized } from '../i18n/formats.ts'
+import { hostGroups, hostName, listsHosts, suggestedHosts, valueInWords } from './host-words.ts'
 
 export interface LineMatchers {
   /** The names of the alerts that it is limited to, or '' if it matches any. */
@@ -34,7 +36,15 @@ export function lineMatchers(matchers: readonly Matcher[], annotations: Labels =
     const operator = each.onlyValues || hostsOf(each).length > 0 ? '=' : each.type
     const value = shownValue(each)
     const isNameOptional = !!named && operator === '=' && !!(inObject(each) || undefined)?.isNameOptional
-    return { name: each.name, operator, value, short: value, isNameOptional }
+    const hasAnyPort = hostsOf(each).length > 0 && hostsOf(each).every(({ suffix }) => suffix !== 'nothing')
+    return {
+      name: each.name,
+      operator,
+      value,
+      short: value,
+      note: hasAnyPort ? t`(any port)` : undefined,
+      isNameOptional,
+    }
   }
   return {
     name: named ? shownValue(named) : '',
@@ -43,8 +53,22 @@ export function lineMatchers(matchers: readonly Matcher[], annotations: Labels =
   }
 }
 
+/**
+ * Says what an object covers, for a silence without an alert name: `5 hosts, any port, any alert`.
+ * @param matchers all matchers of the silence. Any besides those of the object limit the alerts
+ */
+export function coverageText(object: readonly LineLabel[], matchers: readonly Matcher[]): string {
+  const list = matchers.find((matcher) => listsHosts(matcher) && object.some(({ name }) => name === matcher.name))
+  const count = (list && readHostList(list)?.length) ?? 0
+  const parts = [
+    count > 1 && plural(count, { one: '# host', other: '# hosts' }),
+    object.some(({ note }) => note) && t`any port`,
+    matchers.length === object.length && t`any alert`,
+  ]
+  return capitalized(parts.filter(Boolean).join(', '))
+}
+
 function valueText({ onlyValues, value }: Matcher, hosts: readonly ListedHost[]): string {
-  const values = hosts.length > 0 ? hostGroups(hosts).flatMap((group) => group.hosts.map(hostName)) : onlyValues
-  // In quotes, a value with a comma does not look like two.
-  return values?.map((each) => (each === '' || each.includes(',') ? `"${each}"` : each)).join(', ') ?? (value || '""')
+  const values = hosts.length > 0 ? hostGroups(hosts).flatMap((group) => group.hosts.map(hostName)) : undefined
+  return (values ?? onlyValues?.map(valueInWords))?.join(', ') ?? (value || '""')
 }

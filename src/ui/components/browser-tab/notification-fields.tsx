@@ -12,9 +12,9 @@ import classes from './notification-fields.module.css'
 import { playSound } from './play-sound.ts'
 
 const severityTexts: Readonly<Record<Exclude<Severity, 'info'>, string>> = {
-  critical: t`critical`,
-  warning: t`critical and warning`,
-  other: t`all`,
+  critical: t`Critical`,
+  warning: t`Critical and warning`,
+  other: t`All`,
 }
 
 const hours = Array.from({ length: 24 }, (_, hour) => ({ value: String(hour), text: `${hour}:00` }))

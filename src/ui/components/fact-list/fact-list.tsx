@@ -3,8 +3,9 @@
 import type { ReactNode } from 'react'
 import classes from './fact-list.module.css'
 
-export function FactList({ children }: { readonly children: ReactNode }) {
-  return <dl className={classes.list}>{children}</dl>
+/** @param isRow puts the pairs side by side, each name above its value */
+export function FactList({ children, isRow = false }: { readonly children: ReactNode; readonly isRow?: boolean }) {
+  return <dl className={isRow ? classes.row : classes.list}>{children}</dl>
 }
 
 export function Fact({ name, children }: { readonly name: string; readonly children: ReactNode }) {

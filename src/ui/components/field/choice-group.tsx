@@ -28,7 +28,9 @@ export function ChoiceGroup<Value extends string>(props: ChoiceGroupProps<Value>
       orientation="horizontal"
       className={classes.group ?? ''}
     >
-      <Label className={isLabelHidden ? 'visually-hidden' : classes.label}>{label}</Label>
+      <Label className={isLabelHidden ? 'visually-hidden' : classes.label} data-field-name={!isLabelHidden}>
+        {label}
+      </Label>
       <div className={classes.choices}>
         {choices.map(({ value: each, text, count }) => (
           <Radio key={each} value={each} className={classes.choice ?? ''}>

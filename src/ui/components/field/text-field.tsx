@@ -38,7 +38,9 @@ export function TextField(props: TextFieldProps) {
       {...(error === undefined ? {} : { 'aria-describedby': errorId })}
       className={classes.field ?? ''}
     >
-      <Label className={isLabelHidden ? 'visually-hidden' : classes.label}>{label}</Label>
+      <Label className={isLabelHidden ? 'visually-hidden' : classes.label} data-field-name={!isLabelHidden}>
+        {label}
+      </Label>
       {isMultiline ? <TextArea rows={2} {...shared} /> : <Input {...shared} />}
       <FieldError id={errorId} text={error} />
     </AriaTextField>

@@ -21,7 +21,7 @@ export function ChipValues({ hosts, onRemove }: ChipValuesProps) {
   return (
     <span className={classes.values}>
       {hostGroups(hosts).map(({ note, hosts: all }) => (
-        <span key={note}>
+        <span key={note} className={classes.group}>
           {(isUnfolded ? all : all.slice(0, maxShown)).map((host) => (
             <span key={hostName(host) + host.suffix} className={classes.value}>
               {hostName(host)}

@@ -83,7 +83,7 @@ export function FilterBar(props: FilterBarProps) {
   const ranked = sortedMatchers(matchersOf(chips)).toSorted((one, other) => rank(one) - rank(other))
   const lesser = isUnfolded ? [] : ranked.slice(maxChips)
   const parse = (text: string): readonly Chip[] =>
-    isSilence ? parseTypedStrictly(text, vocabulary, chips) : parseTyped(text, vocabulary)
+    isSilence ? parseTypedStrictly(text, vocabulary) : parseTyped(text, vocabulary)
   const leave = (): void => input.current?.focus()
   const folded = chips.filter(({ matcher }) => matcher && lesser.includes(matcher) && counts?.get(matcher) !== 0)
   return (

@@ -9,6 +9,7 @@ import { formatNumber } from '../../i18n/formats.ts'
 import { alertCountText } from '../../i18n/terms.ts'
 import { whenCompilable } from '../../regexps/re2js-on-demand.ts'
 import { matcherInWords, suggestedHosts } from '../../silences/host-words.ts'
+import { MatcherWords } from '../labels/matcher-words.tsx'
 import { ChipValues } from './chip-values.tsx'
 import classes from './filter-chip.module.css'
 
@@ -61,11 +62,15 @@ export function FilterChip({ chip, count, isQuestion, hasValueButtons, parse, on
       <button
         type="button"
         className={classes.text}
-        aria-label={hosts.length > 1 ? words : undefined}
-        title={words === chip.text ? undefined : chip.text.slice(0, 500)}
+        aria-label={matcher && words}
+        title={matcher && chip.text.slice(0, 500)}
         onClick={() => setEditing(true)}
       >
-        <span>{isInvalid ? <MarkedError chip={chip} /> : hosts.length > 1 ? `${matcher?.name}:` : words}</span>
+        <span>
+          {matcher === undefined && (isQuestion ? chip.text : <MarkedError chip={chip} />)}
+          {matcher &&
+            (hosts.length > 1 ? <span className="quiet">{matcher.name}=</span> : <MatcherWords matcher={matcher} />)}
+        </span>
       </button>
       {hosts.length > 1 && <ChipValues hosts={hosts} onRemove={remove} />}
       {count !== undefined && (

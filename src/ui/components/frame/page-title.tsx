@@ -1,6 +1,6 @@
 // The heading of a page. Its text is also the title of the browser's tab.
 
-import { useEffect } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { useServices } from '../../services.tsx'
 import classes from './page-title.module.css'
 
@@ -8,10 +8,12 @@ interface PageTitleProps {
   readonly children: string
   /** Whether the heading is only for screen readers. Pages with self-explanatory content hide the heading. */
   readonly isHidden?: boolean
+  /** The same text with links, for the heading. */
+  readonly linked?: ReactNode
 }
 
-export function PageTitle({ children, isHidden = false }: PageTitleProps) {
+export function PageTitle({ children, isHidden = false, linked = children }: PageTitleProps) {
   const { pageName } = useServices()
   useEffect(() => pageName.set(children), [pageName, children])
-  return <h1 className={isHidden ? 'visually-hidden' : classes.title}>{children}</h1>
+  return <h1 className={isHidden ? 'visually-hidden' : classes.title}>{linked}</h1>
 }

@@ -53,7 +53,7 @@ function TimeZoneSelect() {
       value={useObservable(timeZone)}
       onChange={(zone) => timeZone.set(zone)}
       options={[
-        { value: 'local', text: t`local` },
+        { value: 'local', text: t`Local` },
         { value: 'UTC', text: 'UTC' },
       ]}
     />
@@ -68,9 +68,9 @@ function ThemeSelect() {
       value={useObservable(theme)}
       onChange={(chosen) => theme.set(chosen)}
       options={[
-        { value: 'auto', text: t`◐ auto` },
-        { value: 'light', text: t`☀ light` },
-        { value: 'dark', text: t`☾ dark` },
+        { value: 'auto', text: t`◐ Auto` },
+        { value: 'light', text: t`☀ Light` },
+        { value: 'dark', text: t`☾ Dark` },
       ]}
     />
   )

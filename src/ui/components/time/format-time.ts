@@ -53,17 +53,27 @@ export function formatExactTime(at: Instant, zone: TimeZone): string {
   return `${dateText(date)} ${time}:${seconds}${suffixOf(zone)}`
 }
 
-/** Formats a time of today as `14:03`, and other times as `2026-11-20 14:03`. Appends `UTC` when `zone` is UTC. */
+/** Formats a time of today as `14:03`, and other times as `formatDayAndTime` does. */
 export function formatShortTime(at: Instant, now: Instant, zone: TimeZone): string {
-  if (!isValid(at)) return t`unknown`
   const { date, time } = partsOf(at, zone)
-  const isToday = date === partsOf(now, zone).date
-  return `${isToday ? '' : `${dateText(date)} `}${time}${suffixOf(zone)}`
+  return isValid(at) && date === formatDate(now, zone) ? time + suffixOf(zone) : formatDayAndTime(at, now, zone)
 }
 
-/** Formats the day of the week as `Mon`. */
-export function formatWeekday(at: Instant, zone: TimeZone): string {
-  return new Date(formatDate(at, zone)).toLocaleDateString(language, { weekday: 'short', timeZone: 'UTC' })
+/**
+ * Formats a time as `Sat 9 Jan 22:00`, with the year if it is not that of `now`. Appends `UTC` when `zone` is UTC. It
+ * never says "tomorrow", which misleads after midnight.
+ */
+export function formatDayAndTime(at: Instant, now: Instant, zone: TimeZone): string {
+  if (!isValid(at)) return t`unknown`
+  const { date, time } = partsOf(at, zone)
+  const hasYear = Number.parseInt(date, 10) !== Number.parseInt(formatDate(now, zone), 10)
+  const words = (parts: Intl.DateTimeFormatOptions): string =>
+    new Date(at).toLocaleDateString(language, { ...parts, ...(zone === 'UTC' && { timeZone: zone }) })
+  const parts: Intl.DateTimeFormatOptions[] = [{ weekday: 'short' }, { day: 'numeric' }, { month: 'short' }]
+  if (hasYear) parts.push({ year: 'numeric' })
+  // Intl would write `Sat, Jan 9` in English.
+  const dayText = language === 'en' ? parts.map(words).join(' ') : words(Object.assign({}, ...parts))
+  return `${dayText} ${time}${suffixOf(zone)}`
 }
 
 /** Formats the time of day as `14:03:21`. */

@@ -3,7 +3,7 @@
 import type { Instant } from '../../../model/time/instant.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
-import { formatAge, formatExactTime, formatShortTime } from './format-time.ts'
+import { formatAge, formatDayAndTime, formatExactTime, formatShortTime } from './format-time.ts'
 
 /** Returns the server's time, rounded down to the second. The calling component renders again every second. */
 export function useNow(): Instant {
@@ -37,14 +37,14 @@ export function ExactTime({ at }: TimeProps) {
   )
 }
 
-/** The time without seconds, such as `14:03`. For a time on another day than today, the date precedes it. */
-export function ShortTime({ at }: TimeProps) {
+/** The time without seconds, such as `14:03`. The day precedes it if that is not today, or with `hasDay`. */
+export function ShortTime({ at, hasDay = false }: TimeProps & { readonly hasDay?: boolean }) {
   const { settings, ticker } = useServices()
   const zone = useObservable(settings.timeZone)
   const instant = Date.parse(at)
   return (
     <time className="figures" dateTime={at} title={formatExactTime(instant, zone)}>
-      {formatShortTime(instant, ticker.now.value, zone)}
+      {(hasDay ? formatDayAndTime : formatShortTime)(instant, ticker.now.value, zone)}
     </time>
   )
 }

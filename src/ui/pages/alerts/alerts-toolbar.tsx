@@ -13,7 +13,7 @@ import { FilterBar, type FilterBarHandle } from '../../components/filter-bar/fil
 import { addChip, chipOf, matchersOf } from '../../filter/chip.ts'
 import { labelOf } from '../../filter/labels.ts'
 import { LabelVocabulary } from '../../filter/vocabulary.ts'
-import { formatNumber } from '../../i18n/formats.ts'
+import { capitalized, formatNumber } from '../../i18n/formats.ts'
 import { alertStateNames } from '../../i18n/terms.ts'
 import { lazyPart } from '../../loading/lazy-part.ts'
 import { useObservable } from '../../observable.ts'
@@ -111,7 +111,8 @@ export const AlertsToolbar = memo(function AlertsToolbar({ control, model, filte
                 checked={view.states.has(state)}
                 onChange={() => change({ states: view.states.symmetricDifference(new Set([state])), open: [] })}
               />
-              {alertStateNames[state]} <span className="figures quiet">{formatNumber(model.counts[state])}</span>
+              {capitalized(alertStateNames[state])}{' '}
+              <span className="figures quiet">{formatNumber(model.counts[state])}</span>
             </label>
           ))}
         </fieldset>

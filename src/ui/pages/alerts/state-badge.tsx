@@ -1,14 +1,20 @@
 // Shows the state of an alert as an icon and a word. The icons differ in shape, so they need no colours.
 
+import { capitalized } from '../../i18n/formats.ts'
 import { alertStateNames } from '../../i18n/terms.ts'
 import type { AlertState } from './alerts-view.ts'
 import classes from './state-badge.module.css'
 
-export function StateBadge({ state }: { readonly state: AlertState }) {
+interface StateBadgeProps {
+  readonly state: AlertState
+  readonly beginsSentence?: boolean
+}
+
+export function StateBadge({ state, beginsSentence = false }: StateBadgeProps) {
   return (
     <span className={classes.badge}>
       <StateIcon state={state} />
-      {alertStateNames[state]}
+      {beginsSentence ? capitalized(alertStateNames[state]) : alertStateNames[state]}
     </span>
   )
 }

@@ -26,10 +26,10 @@ interface ViewMenuProps {
 }
 
 const orderTexts: Readonly<Record<AlertSortOrder, string>> = {
-  severity: t`severity`,
-  newest: t`newest`,
-  oldest: t`oldest`,
-  name: t`name`,
+  severity: t`Severity`,
+  newest: t`Newest`,
+  oldest: t`Oldest`,
+  name: t`Name`,
 }
 
 export function ViewMenu({ control: { view, change }, model, vocabulary }: ViewMenuProps) {
@@ -65,7 +65,7 @@ export function ViewMenu({ control: { view, change }, model, vocabulary }: ViewM
           <Choices
             label={t`Receiver`}
             value={view.receiver}
-            options={[{ value: '', text: t`all` }, ...receivers]}
+            options={[{ value: '', text: t`All` }, ...receivers]}
             onChange={(receiver) => change({ receiver, open: [] })}
           />
           <DisplayMenu view={view} vocabulary={vocabulary} onChange={change} />

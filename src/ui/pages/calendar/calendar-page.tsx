@@ -6,6 +6,7 @@ import { useMemo } from 'react'
 import { useSilences } from '../../api/queries.ts'
 import { useOccurrences, useSchedules } from '../../api/schedule-queries.ts'
 import { Button, buttonClass } from '../../components/button/button.tsx'
+import card from '../../components/card/card.module.css'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { formatDate } from '../../components/time/format-time.ts'
@@ -34,8 +35,11 @@ export function CalendarPage() {
         <Button onClick={() => show(week + 1)}>{t`Next week`}</Button>
         {maySilence && <Link to="/silences/schedules/new" className={buttonClass('primary')}>{t`New schedule`}</Link>}
       </div>
-      <Week week={week} />
-      <ScheduleList />
+      <div className={`${card.box} ${card.ground} ${classes.card}`}>
+        {' '}
+        <Week week={week} />
+        <ScheduleList />
+      </div>
     </>
   )
 }

@@ -71,11 +71,12 @@ function ScheduleLine({ schedule }: { readonly schedule: WireSchedule }) {
 }
 
 function NextOccurrences({ next }: Pick<WireSchedule, 'next'>) {
-  const zone = useObservable(useServices().settings.timeZone)
+  const { clock, settings } = useServices()
+  const zone = useObservable(settings.timeZone)
   const [isOpen, setOpen] = useState(false)
   if (next.length === 0) return <div className="quiet">{t`No more occurrences`}</div>
   const first = next.find((occurrence) => !isCancelled(occurrence))
-  const period = first === undefined ? t`skipped` : periodText(first, zone)
+  const period = first === undefined ? t`skipped` : periodText(first, clock.now(), zone)
   return (
     <details onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{t`Next: ${period}`}</summary>
@@ -83,7 +84,7 @@ function NextOccurrences({ next }: Pick<WireSchedule, 'next'>) {
         <ol className="figures">
           {next.map((occurrence) => (
             <li key={occurrence.startsAt}>
-              {periodText(occurrence, zone)} <SkipButton occurrence={occurrence} />
+              {periodText(occurrence, clock.now(), zone)} <SkipButton occurrence={occurrence} />
             </li>
           ))}
         </ol>

@@ -12,10 +12,10 @@ import { periodText } from '../../silences/period-text.ts'
 import { isCancelled } from './calendar-days.ts'
 
 export function SkipButton({ occurrence }: { readonly occurrence: WireOccurrence }) {
-  const { toasts, settings } = useServices()
+  const { clock, toasts, settings } = useServices()
   const { skip } = useScheduleChanges()
   const maySilence = useMaySilence()
-  const period = periodText(occurrence, useObservable(settings.timeZone))
+  const period = periodText(occurrence, clock.now(), useObservable(settings.timeZone))
   const { scheduleID, startsAt, state } = occurrence
   const isOff = isCancelled(occurrence)
   const toggle = (): void =>

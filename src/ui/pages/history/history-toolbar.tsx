@@ -13,6 +13,7 @@ import { FilterBar, type FilterBarHandle } from '../../components/filter-bar/fil
 import { DateTimeField } from '../../components/time/date-time-field.tsx'
 import { labelOf } from '../../filter/labels.ts'
 import { LabelVocabulary } from '../../filter/vocabulary.ts'
+import { capitalized } from '../../i18n/formats.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { useMediaQuery } from '../../use-media-query.ts'
@@ -37,14 +38,14 @@ interface HistoryToolbarProps {
 }
 
 const rangeText: Readonly<Record<TimeRange, string>> = {
-  all: t`any`,
-  hour: t`last hour`,
-  day: t`last day`,
-  week: t`last week`,
-  exact: t`exact`,
+  all: t`Any`,
+  hour: t`Last hour`,
+  day: t`Last day`,
+  week: t`Last week`,
+  exact: t`Exact`,
 }
 
-const topics = historyTopics.map((topic) => ({ value: topic, text: topicNames[topic] }))
+const topics = historyTopics.map((topic) => ({ value: topic, text: capitalized(topicNames[topic]) }))
 
 export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryToolbarProps) {
   const { clock } = useServices()
@@ -117,7 +118,7 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
  */
 export function receiverOptions(names: readonly string[], chosen: string) {
   const options = [...new Set([...names, ...(chosen === '' ? [] : [chosen])])].sort()
-  return [{ value: '', text: t`all` }, ...options.map((name) => ({ value: name, text: name }))]
+  return [{ value: '', text: t`All` }, ...options.map((name) => ({ value: name, text: name }))]
 }
 
 function ExactRange({ view: { from, to }, onChange }: Pick<HistoryToolbarProps, 'view' | 'onChange'>) {

@@ -49,10 +49,10 @@ export function ReportPage() {
     [groups],
   )
   const periods: Record<string, string> = {
-    '1d': t`last day`,
-    '7d': t`last week`,
-    '14d': t`last 14 days`,
-    '30d': t`last 30 days`,
+    '1d': t`Last day`,
+    '7d': t`Last week`,
+    '14d': t`Last 14 days`,
+    '30d': t`Last 30 days`,
   }
   periods[last] ??= last
   return (

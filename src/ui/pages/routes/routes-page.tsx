@@ -7,6 +7,7 @@ import type { WireGroups } from '../../../api/tocsin/schema.ts'
 import { minute } from '../../../model/time/instant.ts'
 import { useAllGroups, useRoutes } from '../../api/queries.ts'
 import { Button } from '../../components/button/button.tsx'
+import card from '../../components/card/card.module.css'
 import { FilterBar, type FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { useShortcuts } from '../../components/shortcuts/use-shortcuts.ts'
@@ -83,7 +84,10 @@ export function RoutesPage() {
         <RoutingResult table={table} matched={matched} labels={labels} at={at} isNow={view.at === undefined} />
       )}
       {table !== undefined && (
-        <RouteTree root={table.root} matched={matched} counts={counts} timing={{ intervals: table.intervals, at }} />
+        <div className={`${card.box} ${card.ground} ${classes.card}`}>
+          {' '}
+          <RouteTree root={table.root} matched={matched} counts={counts} timing={{ intervals: table.intervals, at }} />
+        </div>
       )}
       {isPicking && (
         <AlertPicker

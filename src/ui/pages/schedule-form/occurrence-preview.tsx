@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro'
 import type { WireRecurrence } from '../../../features/schedules/schema.ts'
 import { usePreview } from '../../api/schedule-queries.ts'
+import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
@@ -12,19 +13,21 @@ import classes from './schedule-form.module.css'
 /** @param recurrence undefined while the rule is incomplete */
 export function OccurrencePreview({ recurrence }: { readonly recurrence: WireRecurrence | undefined }) {
   return (
-    <section className={classes.occurrences} aria-label={t`Next occurrences`}>
-      <h2>{t`Next occurrences`}</h2>
-      {recurrence === undefined ? (
-        <FieldError text={t`Choose a day and a time.`} />
-      ) : (
-        <Periods recurrence={recurrence} />
-      )}
-    </section>
+    <TitledCard title={t`Next occurrences`}>
+      <div className={`${cardRow} ${classes.occurrences}`}>
+        {recurrence === undefined ? (
+          <FieldError text={t`Choose a day and a time.`} />
+        ) : (
+          <Periods recurrence={recurrence} />
+        )}
+      </div>
+    </TitledCard>
   )
 }
 
 function Periods({ recurrence }: { readonly recurrence: WireRecurrence }) {
-  const zone = useObservable(useServices().settings.timeZone)
+  const { clock, settings } = useServices()
+  const zone = useObservable(settings.timeZone)
   const { data = [], error } = usePreview(recurrence)
   if (error !== null) return <FieldError text={error.message} />
   return (
@@ -32,7 +35,7 @@ function Periods({ recurrence }: { readonly recurrence: WireRecurrence }) {
       {zone === 'local' && <p className="quiet">{t`In your local time`}</p>}
       <ol className="figures">
         {data.map((period) => (
-          <li key={period.startsAt}>{periodText(period, zone)}</li>
+          <li key={period.startsAt}>{periodText(period, clock.now(), zone)}</li>
         ))}
       </ol>
     </>

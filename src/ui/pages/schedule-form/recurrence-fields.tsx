@@ -47,7 +47,7 @@ export function RecurrenceFields({ draft, onChange }: RecurrenceFieldsProps) {
       <RuleField choice={draft.rule} onChange={(rule) => onChange({ ...draft, rule })} />
       <div className={classes.pair}>
         <TextField label={t`Duration`} placeholder="2h30m" {...bind('duration')} />
-        <TextField label={t`Time zone of the schedule`} placeholder="UTC" {...bind('timeZone')} />
+        <TextField label={t`Time zone`} placeholder="UTC" {...bind('timeZone')} />
       </div>
       <div className={classes.pair}>
         <TextField label={t`First day (optional)`} type={typeOf('start')} {...bind('start')} />

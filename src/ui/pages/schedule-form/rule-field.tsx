@@ -5,6 +5,7 @@ import { ChoiceGroup } from '../../components/field/choice-group.tsx'
 import { FieldGroup } from '../../components/field/field-group.tsx'
 import { TextField } from '../../components/field/text-field.tsx'
 import { type RuleChoice, weekdayName, weekdays } from '../../silences/rule-choice.ts'
+import form from '../silence-form/draft-form.module.css'
 import classes from './schedule-form.module.css'
 
 interface RuleFieldProps {
@@ -24,17 +25,16 @@ export function RuleField({ choice, onChange }: RuleFieldProps) {
         value={kind}
         onChange={(kind) => change({ kind })}
         choices={[
-          { value: 'weekly', text: t`days of the week` },
-          { value: 'cron', text: 'cron' },
+          { value: 'weekly', text: t`Days of the week` },
+          { value: 'cron', text: 'Cron' },
           { value: 'rrule', text: 'RRULE' },
         ]}
       />
       {kind === 'cron' && (
-        <TextField
-          label={t`Minute, hour, day, month and weekday`}
-          value={choice.cron}
-          onChange={(cron) => change({ cron })}
-        />
+        <div>
+          <TextField label={t`Cron rule`} value={choice.cron} onChange={(cron) => change({ cron })} />
+          <p className={form.note}>{t`Minute, hour, day, month and weekday`}</p>
+        </div>
       )}
       {kind === 'rrule' && (
         <TextField label={t`Rule (RFC 5545)`} value={choice.rrule} onChange={(rrule) => change({ rrule })} />
@@ -51,7 +51,9 @@ export function RuleField({ choice, onChange }: RuleFieldProps) {
               ))}
             </div>
           </FieldGroup>
-          <TextField label={t`Start time`} type="time" value={choice.time} onChange={(time) => change({ time })} />
+          <div className={classes.pair}>
+            <TextField label={t`Start time`} type="time" value={choice.time} onChange={(time) => change({ time })} />
+          </div>
         </>
       )}
     </>

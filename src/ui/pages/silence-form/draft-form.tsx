@@ -8,6 +8,7 @@ import { ApiError } from '../../api/client.ts'
 import { breaksPolicy, failureText } from '../../api/failure-text.ts'
 import { useAllGroups } from '../../api/queries.ts'
 import { Button } from '../../components/button/button.tsx'
+import card from '../../components/card/card.module.css'
 import { DialogForm } from '../../components/dialog/dialog-form.tsx'
 import { TextField } from '../../components/field/text-field.tsx'
 import type { FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
@@ -111,17 +112,17 @@ export function DraftForm({ draftState, buttonText, onSave, onCancel, renderTime
 
   return (
     <>
-      <form noValidate onSubmit={onSubmit} onKeyDownCapture={onKeyDown}>
+      <form className={card.ground} noValidate onSubmit={onSubmit} onKeyDownCapture={onKeyDown}>
         <div className={classes.columns}>
-          <div className={classes.matchers}>
-            <MatchersField ref={matchersField} draftState={draftState} error={errors.chips} />
-            {isNarrow && <ExclusionWarning draftState={draftState} />}
-            <RoleNotice
-              silences={chipSetsOf(draft)}
-              onRestrict={(needed) => change({ chips: needed.reduce(addChip, draft.chips) })}
-            />
-          </div>
-          <div className={classes.fields}>
+          <div className={`${card.box} ${classes.fields}`}>
+            <div>
+              <MatchersField ref={matchersField} draftState={draftState} error={errors.chips} />
+              {isNarrow && <ExclusionWarning draftState={draftState} />}
+              <RoleNotice
+                silences={chipSetsOf(draft)}
+                onRestrict={(needed) => change({ chips: needed.reduce(addChip, draft.chips) })}
+              />
+            </div>
             <DescriptionFields draft={draft} errors={errors} onChange={change} autoFocus={!beganEmpty}>
               {renderTimes(errors)}
             </DescriptionFields>
@@ -133,7 +134,7 @@ export function DraftForm({ draftState, buttonText, onSave, onCancel, renderTime
             </PreviewPanel>
           </div>
         </div>
-        <div className={classes.footer} data-submit-bar>
+        <div className={`${card.box} ${classes.footer}`} data-submit-bar>
           {failure !== undefined && (
             <p className={classes.failure} role="alert">
               {failure}
@@ -169,8 +170,8 @@ export function DraftForm({ draftState, buttonText, onSave, onCancel, renderTime
             >
               {buttonText}
             </Button>
-            <kbd className="quiet">Ctrl+Enter</kbd>
             <Button onClick={cancel}>{t`Cancel`}</Button>
+            <kbd className="quiet">Ctrl+Enter</kbd>
           </div>
         </div>
       </form>

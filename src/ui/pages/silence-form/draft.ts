@@ -146,7 +146,7 @@ export function validateDraft(draft: SilenceDraft, { now, zone }: TimeContext): 
     start: chosenStart === undefined ? t`Enter a date and a time.` : undefined,
     duration:
       end === undefined && draft.duration.kind === 'typed'
-        ? t`Enter a duration such as 90m or 3d. For a time of day, choose “custom end”.`
+        ? t`Enter a duration such as 90m or 3d. For a time of day, choose “Custom end”.`
         : endError(end, { start, now }),
     annotations: annotationsError(draft.annotations),
   }

@@ -15,7 +15,7 @@ test.each<[DurationChoice, number, string | undefined, string]>([
   [{ kind: 'typed', text: '9999999y' }, now, undefined, 'until …'],
   [{ kind: 'morning' }, now, '2026-11-21T09:00:00.000Z', 'until 9:00'],
   [{ kind: 'monday' }, now, '2026-11-23T09:00:00.000Z', 'until Monday 9:00'],
-  [{ kind: 'morning' }, later, '2026-11-24T09:00:00.000Z', 'until 2026-11-24 09:00 UTC'],
+  [{ kind: 'morning' }, later, '2026-11-24T09:00:00.000Z', 'until Tue 24 Nov 09:00 UTC'],
   [{ kind: 'until', text: '2026-11-20T18:30' }, now, '2026-11-20T18:30:00.000Z', 'until 18:30 UTC'],
   [{ kind: 'until', text: '' }, now, undefined, 'until …'],
 ])('%j', (choice, start, end, text) => {

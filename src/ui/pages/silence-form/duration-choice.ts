@@ -26,8 +26,8 @@ export const presets: readonly DurationPreset[] = [
   { text: formatDuration(30 * minute), choice: { kind: 'for', duration: 30 * minute } },
   { text: formatDuration(hour), choice: { kind: 'for', duration: hour } },
   { text: formatDuration(4 * hour), choice: { kind: 'for', duration: 4 * hour } },
-  { text: t`until 9:00`, choice: { kind: 'morning' } },
-  { text: t`until Monday 9:00`, choice: { kind: 'monday' } },
+  { text: t`Until 9:00`, choice: { kind: 'morning' } },
+  { text: t`Until Monday 9:00`, choice: { kind: 'monday' } },
 ]
 
 /**

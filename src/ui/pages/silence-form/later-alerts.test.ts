@@ -11,8 +11,8 @@ const alerts = [
 
 test.each([
   ['Crash pod=cart-0 serial=0 zone=a', /^undefined$/],
-  ['Crash zone=a', /even with a different pod or serial\.$/],
-  ['pod=healthy', /even with a different alertname\.$/],
+  ['Crash zone=a', /with a different pod or serial\.$/],
+  ['pod=healthy', /with a different alertname\.$/],
   ['Crash pod=~cart-.* serial=0 zone=a', /a different pod, as long as/],
   ['Crash pod=~cart-0|cart-1 serial=~0|1 zone=a', /combinations .* pod and serial\.$/],
 ])('what %s says about later alerts', (text, sentence) => {

@@ -26,14 +26,14 @@ export function laterAlertsText(sets: readonly (readonly Matcher[])[], listed: r
   const combined = open.flatMap((each) => each.combined)
   if (unmatched.length > 0) {
     const names = listNames(unmatched, 'disjunction')
-    return t`It also silences future alerts that match, even with a different ${names}.`
+    return t`Also silences future alerts with a different ${names}.`
   }
   if (patterns.length > 0) {
     const names = listNames(patterns, 'disjunction')
-    return t`It also silences future alerts with a different ${names}, as long as they satisfy all other matchers.`
+    return t`Also silences future alerts with a different ${names}, as long as they satisfy all other matchers.`
   }
   if (combined.length === 0) return undefined
-  return t`It also silences future alerts with other combinations of the listed values of ${listNames(combined, 'conjunction')}.`
+  return t`Also silences future alerts with other combinations of the listed values of ${listNames(combined, 'conjunction')}.`
 }
 
 interface OpenLabels {

@@ -12,6 +12,7 @@ import { formatList } from '../../i18n/formats.ts'
 import { matcherInWords } from '../../silences/host-words.ts'
 import type { SearchOffer } from './choice/search-offers.ts'
 import { chipSetsOf, replaceChips, type SilenceDraft } from './draft.ts'
+import form from './draft-form.module.css'
 import { laterAlertsText } from './later-alerts.ts'
 import classes from './matchers-field.module.css'
 import { matchersForTypedWords } from './matchers-for-word.ts'
@@ -69,7 +70,7 @@ export function MatcherAdvice({ draftState }: { readonly draftState: DraftState 
           </Button>
         </p>
       ))}
-      {later !== undefined && words.length === 0 && <p className={classes.note}>{later}</p>}
+      {later !== undefined && words.length === 0 && <p className={form.note}>{later}</p>}
     </>
   )
 }
@@ -113,9 +114,7 @@ function LabelQuestion({ word, vocabulary, chips, onChoose }: LabelQuestionProps
       {splitValues(word).some((value) => /[\s;]/.test(value)) && (
         <strong>{t`Only commas and line breaks separate values.`}</strong>
       )}
-      {splitValues(word).length > 1
-        ? t`Which label has these values?`
-        : t`Which label has the value ${word}? Choose one, or type its name and = before the value.`}
+      {splitValues(word).length > 1 ? t`Match these values against:` : t`Match ${word} against:`}
       {matchers.map((matcher) => (
         <Button key={String(matcher)} title={String(matcher).slice(0, 500)} onClick={() => onChoose(matcher)}>
           {matcherInWords(matcher)}

@@ -9,6 +9,7 @@ import { FieldError } from '../../components/field/field-error.tsx'
 import { FieldGroup } from '../../components/field/field-group.tsx'
 import { FilterBar, type FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
 import { useMediaQuery } from '../../use-media-query.ts'
+import form from './draft-form.module.css'
 import { MatcherAdvice, SearchOffers } from './matcher-advice.tsx'
 import classes from './matchers-field.module.css'
 import type { DraftState } from './use-draft.ts'
@@ -19,7 +20,7 @@ interface MatchersFieldProps {
   readonly ref: Ref<FilterBarHandle>
 }
 
-/** One bar for the matchers of all silences of the draft, and one for each variant. Several start collapsed. */
+/** One bar for the matchers of all silences of the draft, and one for each variant. Many start collapsed. */
 export function MatchersField({ draftState, error, ref }: MatchersFieldProps) {
   const { draft, preview, known, change } = draftState
   const { chips, variants } = draft
@@ -54,7 +55,7 @@ export function MatchersField({ draftState, error, ref }: MatchersFieldProps) {
         label={t`Matchers`}
         placeholder={chips.length === 0 ? t`Label name, such as alertname or instance…` : t`Add a matcher…`}
       />
-      {variants.length > 1 && <p className={classes.note}>{t`Each silence also has one of these:`}</p>}
+      {variants.length > 1 && <p className={classes.summary}>{t`Each silence also has one of these:`}</p>}
       <div className={classes.variants}>
         {variants.map((own, index) => (
           <FilterBar
@@ -72,19 +73,21 @@ export function MatchersField({ draftState, error, ref }: MatchersFieldProps) {
     </>
   )
   const needsAttention = error !== undefined || [chips, ...variants].flat().some(({ matcher }) => matcher === undefined)
+  const isCollapsible = variants.length > 1 && [chips, ...variants].flat().length > 2
   const [isOpen, setOpen] = useState(false)
   if (needsAttention && !isOpen) setOpen(true)
   return (
     <FieldGroup label={t`Matchers`}>
       {variants.length > 1 && <SearchOffers draftState={draftState} />}
-      {variants.length > 1 ? (
+      {isCollapsible ? (
         <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
-          <summary className={classes.note}>{t`This takes ${variants.length} silences. Show their matchers`}</summary>
+          <summary className={classes.summary}>{t`Creates ${variants.length} silences. Show their matchers`}</summary>
           {bars}
         </details>
       ) : (
         bars
       )}
+      {variants.length > 1 && !isCollapsible && <p className={form.note}>{t`Creates ${variants.length} silences.`}</p>}
       <MatcherAdvice draftState={draftState} />
       {variants.length <= 1 && <SearchOffers draftState={draftState} />}
       <FieldError text={error} />

@@ -8,7 +8,7 @@ import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { matcherForValues, tryMatcher } from '../../../model/matchers/matcher-sets.ts'
 import { wildcardFor } from '../../../model/matchers/wildcards.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
-import { suggestedHosts } from '../../silences/host-words.ts'
+import { listsHosts, suggestedHosts } from '../../silences/host-words.ts'
 
 const maxLabels = 4
 
@@ -46,14 +46,15 @@ export function matchersForTypedWords(
   const words = splitValues(text)
   if (words.length === 0) return []
   const sought = words.slice(0, maxSoughtWords)
-  const withHosts = present.filter(suggestedHosts).map(({ name }) => name)
+  const withHosts = present.filter(listsHosts).map(({ name }) => name)
+  const withPorts = present.filter(suggestedHosts).map(({ name }) => name)
   const usual = [...withHosts, 'instance', alertNameLabel].map((name): Evidence => [name, []])
   const found = Map.groupBy(
     [...labelsWith(sought, vocabulary), ...labelsWithSimilar(sought, vocabulary), ...usual],
     ([name]) => name,
   )
   return [...new Set([...withHosts, ...found.keys()])].flatMap((name) => {
-    const isAddress = withHosts.includes(name) || hasAddresses(name, found.get(name)?.[0]?.[1] ?? [])
+    const isAddress = withPorts.includes(name) || hasAddresses(name, found.get(name)?.[0]?.[1] ?? [])
     return guessMatchers(name, words, { vocabulary, isAddress })
   })
 }

@@ -12,6 +12,7 @@ import {
   type AlertSummaryListProps,
 } from '../../components/alert-summary-list/alert-summary-list.tsx'
 import { Button } from '../../components/button/button.tsx'
+import card from '../../components/card/card.module.css'
 import { ShortTime } from '../../components/time/times.tsx'
 import { useServices } from '../../services.tsx'
 import { type Preview, pastText, previewText } from './preview.ts'
@@ -36,39 +37,54 @@ export function PreviewPanel({ warning, preview, past, children }: PreviewPanelP
     )
   }, [past, preview])
   return (
-    <section className={classes.panel} aria-label={t`Preview`}>
-      <div role="status">
-        <p className={classes.text}>
+    <section className={`${card.box} ${classes.panel}`} aria-label={t`Preview`}>
+      <div className={classes.header}>
+        <p className={classes.text} role="status">
           {preview.sets.length > 0 ? previewText(preview) : t`Enter a matcher to see which alerts it silences.`}
         </p>
-        {past !== undefined && <p className={classes.past}>{pastText(past, clock.now())}</p>}
+        {data !== undefined && (
+          <p className={classes.time}>
+            <Trans>
+              As of <ShortTime at={data.now} />
+            </Trans>
+            <Button
+              variant="text"
+              disabled={isFetching}
+              onClick={() => void queries.invalidateQueries({ queryKey: ['groups'] })}
+            >{t`Refresh`}</Button>
+          </p>
+        )}
+      </div>
+      <div className={classes.warnings} role="status">
         {warning !== undefined && <p className={classes.warning}>{warning}</p>}
         {children}
       </div>
-      {data !== undefined && (
-        <p className={classes.time}>
-          <Trans>
-            As of <ShortTime at={data.now} />
-          </Trans>
-          <Button
-            variant="text"
-            disabled={isFetching}
-            onClick={() => void queries.invalidateQueries({ queryKey: ['groups'] })}
-          >{t`Refresh`}</Button>
-        </p>
-      )}
-      <Alerts heading={t`Alerts that will no longer be silenced`} alerts={preview.released} />
-      <Alerts heading={t`Alerts to be silenced`} alerts={preview.matching} extra={preview.extra} />
-      <Alerts heading={t`Matching past alerts`} alerts={ended} isPast />
+      <Alerts heading={t`Alerts that will no longer be silenced`} alerts={preview.released} hasHeading />
+      <Alerts
+        heading={t`Alerts to be silenced`}
+        alerts={preview.matching}
+        extra={preview.extra}
+        hasHeading={preview.released.length > 0}
+      />
+      <p className={classes.note} role="status">
+        {past && pastText(past, clock.now())}
+      </p>
+      <Alerts heading={t`Matching past alerts`} alerts={ended} isPast hasHeading={false} />
     </section>
   )
 }
 
-function Alerts({ heading, ...list }: AlertSummaryListProps & { readonly heading: string }) {
+interface AlertsProps extends AlertSummaryListProps {
+  readonly heading: string
+  /** False if the sentence above the list explains it. Screen readers get the heading in any case. */
+  readonly hasHeading: boolean
+}
+
+function Alerts({ heading, hasHeading, ...list }: AlertsProps) {
   if (list.alerts.length === 0) return null
   return (
     <>
-      <h2 className={classes.heading}>{heading}</h2>
+      <h2 className={hasHeading ? classes.note : 'visually-hidden'}>{heading}</h2>
       <section
         className={classes.alerts}
         aria-label={heading}

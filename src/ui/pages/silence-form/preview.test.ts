@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import { matchersOf, parseChips } from '../../filter/chip.ts'
-import { createPreview, needsConfirmation, previewText, previewWarning, submitText } from './preview.ts'
+import { buttonText, createPreview, needsConfirmation, previewText, previewWarning, savedText } from './preview.ts'
 
 function alert(labels: Record<string, string>, silencedBy: readonly string[] = []): WireAlert {
   return {
@@ -73,7 +73,8 @@ test.each([
   ['alertname="x"', false, 'Silence future alerts for 4 h', 'Silenced future alerts for 4 h'],
   ['alertname="Odd"', true, 'Update silence: 1 alert for 4 h', 'Silence updated: 1 alert for 4 h'],
 ])('the submit button for %s, update: %s', (matchers, isUpdate, button, done) => {
-  expect(submitText(previewFor(matchers).preview, { isUpdate, when: 'for 4 h' })).toEqual({ button, done })
+  const { preview } = previewFor(matchers)
+  expect([buttonText, savedText].map((text) => text(preview, { isUpdate, when: 'for 4 h' }))).toEqual([button, done])
 })
 
 test.each([

@@ -90,20 +90,18 @@ export function previewText({ matching, total, critical, alreadySilenced }: Prev
   return alreadySilenced === 0 ? effect : t`${effect} Already silenced: ${alreadySilenced}.`
 }
 
-/**
- * Describes what the silence would have covered, as in `In the last 30 days: 14 alerts of 3 rules, sent to team-db.`
- */
+/** Describes what the silence would have covered: `Matched 14 alerts of 3 rules in the last 30 days, sent to db.` */
 export function pastText({ from, count, rules, isPartial, receivers }: WirePastAlerts, now: Instant): string {
   const days = Math.max(1, Math.round((now - (from === undefined ? now : Date.parse(from))) / day))
-  const period = plural(days, { one: 'In the last 24 hours', other: 'In the last # days' })
+  const period = plural(days, { one: 'in the last 24 hours', other: 'in the last # days' })
   if (count === 0 && isPartial) return ''
   if (count === 0)
     return plural(days, { one: 'No matches in the last 24 hours.', other: 'No matches in the last # days.' })
-  const alerts = isPartial ? t`at least ${alertCountText(count)}` : alertCountText(count)
-  const kinds = plural(rules, { one: '# rule', other: '# rules' })
+  const counted = isPartial ? t`at least ${alertCountText(count)}` : alertCountText(count)
+  const alerts = rules > 1 ? t`${counted} of ${rules} rules` : counted
   return receivers.length === 0
-    ? t`${period}: ${alerts} of ${kinds}.`
-    : t`${period}: ${alerts} of ${kinds}, sent to ${formatList(receivers, 'conjunction')}.`
+    ? t`Matched ${alerts} ${period}.`
+    : t`Matched ${alerts} ${period}, sent to ${formatList(receivers, 'conjunction')}.`
 }
 
 /**
@@ -156,22 +154,27 @@ function matchesAnyValue(matcher: Matcher): boolean {
   return sampleValues.every((value) => matcher.matches(value))
 }
 
-export interface SubmitText {
-  /** The text of the submit button, such as `Silence 12 alerts for 4 h`. */
-  readonly button: string
-  /** The message after the silence was saved, such as `Silenced 12 alerts for 4 h`. */
-  readonly done: string
+interface Submission {
+  readonly isUpdate: boolean
+  /** The time of the silence in words, such as `for 4 h` or `from 18:00 until 9:00`. The button may have none. */
+  readonly when: string
 }
 
-/** @param when the time of the silence in words, such as `for 4 h` or `from 18:00 until 9:00` */
-export function submitText(
-  { matching }: Preview,
-  { isUpdate, when }: { readonly isUpdate: boolean; readonly when: string },
-): SubmitText {
-  const alerts = matching.length === 0 ? t`future alerts` : alertCountText(matching.length)
-  return isUpdate
-    ? { button: t`Update silence: ${alerts} ${when}`, done: t`Silence updated: ${alerts} ${when}` }
-    : { button: t`Silence ${alerts} ${when}`, done: t`Silenced ${alerts} ${when}` }
+/** Returns the text of the submit button, such as `Silence 12 alerts for 4 h`. */
+export function buttonText(preview: Preview, { isUpdate, when }: Submission): string {
+  const alerts = countText(preview)
+  if (when === '') return isUpdate ? t`Update silence: ${alerts}` : t`Silence ${alerts}`
+  return isUpdate ? t`Update silence: ${alerts} ${when}` : t`Silence ${alerts} ${when}`
+}
+
+/** Returns the message after the silence was saved, such as `Silenced 12 alerts for 4 h`. */
+export function savedText(preview: Preview, { isUpdate, when }: Submission): string {
+  const alerts = countText(preview)
+  return isUpdate ? t`Silence updated: ${alerts} ${when}` : t`Silenced ${alerts} ${when}`
+}
+
+function countText({ matching }: Preview): string {
+  return matching.length === 0 ? t`future alerts` : alertCountText(matching.length)
 }
 
 function criticalText(count: number, total: number): string {

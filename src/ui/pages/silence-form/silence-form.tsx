@@ -12,7 +12,7 @@ import { chipSetsOf, postableFromDraft, type SilenceDraft, validateDraft } from 
 import { DraftForm } from './draft-form.tsx'
 import { durationText } from './duration-choice.ts'
 import { TimeFields } from './fields/time-fields.tsx'
-import { submitText } from './preview.ts'
+import { buttonText, savedText } from './preview.ts'
 import type { DraftState } from './use-draft.ts'
 import { useRecount } from './use-recount.ts'
 import { useSaveSilence } from './use-save-silence.ts'
@@ -46,6 +46,9 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
   const isOtherZone =
     zone === 'local' && draft.inputZone !== zone && (draft.start !== undefined || draft.duration.kind === 'until')
   const when = isOtherZone ? `${period} (${t`local time`})` : period
+  // Dates would not fit into the button on a phone. They stand below the time fields.
+  const hasLength = (draft.duration.kind === 'for' || draft.duration.kind === 'typed') && validated.end !== undefined
+  const length = hasLength ? duration : ''
 
   const onSave = async (draft: SilenceDraft): Promise<string | undefined> => {
     const warning = await recount()
@@ -57,8 +60,8 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
     const { unconfirmed } = draft
     // Stored before the requests, because the user may reload the page while they hang.
     change({ unconfirmed: [...unconfirmed, ...silences] })
-    const { done } = submitText(preview, { isUpdate: before.replaced !== undefined, when })
-    await save({ silences, unconfirmed, replaced: before.replaced, doneText: done })
+    const doneText = savedText(preview, { isUpdate: before.replaced !== undefined, when })
+    await save({ silences, unconfirmed, replaced: before.replaced, doneText })
     return undefined
   }
   const onCancel = (): void => {
@@ -70,7 +73,7 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
       {children}
       <DraftForm
         draftState={draftState}
-        buttonText={submitText(preview, { isUpdate: replaced !== undefined, when }).button}
+        buttonText={buttonText(preview, { isUpdate: replaced !== undefined, when: length })}
         onSave={onSave}
         onCancel={onCancel}
         renderTimes={(errors) => (

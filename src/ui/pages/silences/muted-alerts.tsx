@@ -6,6 +6,9 @@ import { Link } from '@tanstack/react-router'
 import type { WireHistory } from '../../../features/history/schema.ts'
 import { compareAlerts } from '../../alerts/alert-comparison.ts'
 import { LineLabels } from '../../alerts/line-labels.tsx'
+import { severityOf } from '../../alerts/severity.ts'
+import { buttonClass } from '../../components/button/button.tsx'
+import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { ShortTime } from '../../components/time/times.tsx'
 import { labelOf } from '../../filter/labels.ts'
 import { moreText } from '../../i18n/terms.ts'
@@ -31,15 +34,22 @@ export function MutedAlerts({ silenceId }: { readonly silenceId: string }) {
   if (alerts.length === 0) return null
   const comparison = compareAlerts(alerts.slice(0, maxAlerts), { isPartial: true, lineLength: 120 })
   return (
-    <section aria-label={t`Alerts it silenced`}>
-      <h2 className={classes.heading}>{t`Alerts it silenced`}</h2>
+    <TitledCard
+      title={t`Suppressed notifications`}
+      count={alerts.length}
+      actions={
+        <Link className={buttonClass('text')} to="/history" search={{ search: [silenceId] }}>{t`Show in History`}</Link>
+      }
+    >
       <ul className={classes.list}>
         {alerts.slice(0, maxAlerts).map(({ fingerprint, labels, receivers, from, to }) => (
-          <li key={fingerprint}>
+          <li key={fingerprint} className={cardRow} data-severity={severityOf(labels)}>
             <Link to="/history" search={{ fingerprint: [fingerprint] }}>
               {labelOf(labels, 'alertname') || fingerprint}
             </Link>{' '}
-            <LineLabels labels={comparison.labelsOf({ labels })} />
+            <span>
+              <LineLabels labels={comparison.labelsOf({ labels })} />
+            </span>
             <span className={classes.times}>
               {receivers.join(', ')}, <ShortTime at={from} />
               {to !== from && (
@@ -51,8 +61,8 @@ export function MutedAlerts({ silenceId }: { readonly silenceId: string }) {
             </span>
           </li>
         ))}
-        {alerts.length > maxAlerts && <li className="quiet">{moreText(alerts.length - maxAlerts)}</li>}
+        {alerts.length > maxAlerts && <li className={`${cardRow} quiet`}>{moreText(alerts.length - maxAlerts)}</li>}
       </ul>
-    </section>
+    </TitledCard>
   )
 }

@@ -1,23 +1,26 @@
 // The page of a single silence. Its URL is for links in chats and notifications.
 
 import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { Link, useParams } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { formatMatchers } from '../../../model/matchers/matcher.ts'
 import { useAllGroups } from '../../api/queries.ts'
 import { AlertSummaryList } from '../../components/alert-summary-list/alert-summary-list.tsx'
 import { Button, buttonClass } from '../../components/button/button.tsx'
-import { Fact } from '../../components/fact-list/fact-list.tsx'
+import card from '../../components/card/card.module.css'
+import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
-import { alertCountText } from '../../i18n/terms.ts'
+import { ShortTime } from '../../components/time/times.tsx'
+import { capitalized } from '../../i18n/formats.ts'
+import { silenceStateNames } from '../../i18n/terms.ts'
 import { useMaySilence } from '../../identity/use-identity.ts'
-import { matcherInWords, suggestedHosts } from '../../silences/host-words.ts'
 import { SilenceComment } from '../../silences/silence-comment.tsx'
 import { SilenceNotFound } from '../../silences/silence-not-found.tsx'
 import { SuccessorLink } from '../../silences/successor-link.tsx'
 import { ExtendMenu } from './list/extend-menu.tsx'
-import { SilenceDetails } from './list/silence-details.tsx'
 import { TimeLeft } from './list/time-left.tsx'
+import { MatchersCard } from './matchers-card.tsx'
 import { alertsOf, type SilenceItem, stateAt } from './model/silence-item.ts'
 import type { SilenceState } from './model/silences-view.ts'
 import { useSilenceActions } from './model/use-silence-actions.ts'
@@ -25,11 +28,13 @@ import { useSilenceItems, useStateTime } from './model/use-silence-items.ts'
 import { MutedAlerts } from './muted-alerts.tsx'
 import classes from './silence-page.module.css'
 
+const plainTitle = t({ message: 'Silence', context: 'title of the page of a silence' })
+
 export function SilencePage() {
   const { silenceId = '' } = useParams({ strict: false })
   const items = useSilenceItems()
   const item = items?.find(({ silence }) => silence.id === silenceId)
-  if (items === undefined) return <PageTitle>{t`Silence`}</PageTitle>
+  if (items === undefined) return <PageTitle>{plainTitle}</PageTitle>
   if (item === undefined)
     return (
       <>
@@ -40,50 +45,72 @@ export function SilencePage() {
   return <SilenceView item={item} />
 }
 
-const titles = { active: t`Active silence`, pending: t`Pending silence`, expired: t`Expired silence` }
+/** A comment of one line, with at most this many characters, is the title. */
+const maxTitleLength = 80
 
 function SilenceView({ item }: { readonly item: SilenceItem }) {
-  const { id } = item.silence
+  const { id, createdBy, endsAt } = item.silence
   const state = stateAt(item, useStateTime(useMemo(() => [item], [item])))
   const all = useAllGroups().data?.alerts
   const alerts = useMemo(() => alertsOf(item, state, all ?? []), [item, state, all])
   const maySilence = useMaySilence()
+  const comment = item.silence.comment.trim()
+  const isTitle = comment !== '' && !comment.includes('\n') && [...comment].length <= maxTitleLength
   return (
-    <>
-      <PageTitle>{titles[state]}</PageTitle>
-      {state === 'expired' && <SuccessorLink id={id} />}
-      <div className={classes.summary}>
-        <TimeLeft item={item} />
-        <Link to="/silences" search={state === 'expired' ? { state: [state] } : {}}>{t`All silences`}</Link>
+    <div className={card.ground}>
+      <Link to="/silences" search={state === 'expired' ? { state: [state] } : {}} className={classes.back}>
+        <span aria-hidden>← </span>
+        {t`All silences`}
+      </Link>
+      <div className={classes.top}>
+        {isTitle ? (
+          <PageTitle linked={<SilenceComment text={comment} />}>{comment}</PageTitle>
+        ) : (
+          <PageTitle>{plainTitle}</PageTitle>
+        )}
+        <span className={classes.state} data-state={state}>
+          {capitalized(silenceStateNames[state])}
+        </span>
+        <p className="quiet">
+          <TimeLeft item={item} />
+          {state === 'active' && (
+            <>
+              {' · '}
+              <Trans>
+                ends <ShortTime at={endsAt} />
+              </Trans>
+            </>
+          )}
+          {createdBy !== '' && ` · ${t`created by ${createdBy}`}`}
+        </p>
+        <div className={classes.actions}>{maySilence && <Actions item={item} state={state} />}</div>
       </div>
-      <SilenceDetails item={item} hasMatchers actions={maySilence && <Actions item={item} state={state} />}>
-        {item.matchers.filter(suggestedHosts).map((matcher) => (
-          <Fact key={String(matcher)} name={t`Hosts`}>
-            {matcherInWords(matcher, Number.POSITIVE_INFINITY)}
-          </Fact>
-        ))}
-        <Fact name={t`Comment`}>
-          <SilenceComment text={item.silence.comment} />
-        </Fact>
-        <Fact name={t`Creator`}>{item.silence.createdBy}</Fact>
-        {state !== 'expired' && (
-          <Fact name={state === 'active' ? t`Silenced` : t`Matching`}>
-            {alerts.length === 0 ? t`no alerts` : alertCountText(alerts.length)}{' '}
+      {state === 'expired' && <SuccessorLink id={id} />}
+      <MatchersCard item={item} />
+      {comment !== '' && !isTitle && (
+        <TitledCard title={t`Comment`}>
+          <p className={`${cardRow} ${classes.comment}`}>
+            <SilenceComment text={comment} />
+          </p>
+        </TitledCard>
+      )}
+      {state !== 'expired' && (
+        <TitledCard
+          title={state === 'active' ? t`Silenced now` : t`Matching now`}
+          count={alerts.length}
+          actions={
             <Link
+              className={buttonClass('text')}
               to="/alerts"
               search={{ filter: [formatMatchers(item.matchers)], silenced: ['true'] }}
-            >{t`Show alerts`}</Link>
-          </Fact>
-        )}
-      </SilenceDetails>
-      {state === 'active' && alerts.length > 0 && (
-        <section aria-label={t`Silenced alerts`}>
-          <h2 className={classes.heading}>{t`Silenced alerts`}</h2>
+            >{t`Show in Alerts`}</Link>
+          }
+        >
           <AlertSummaryList alerts={alerts} />
-        </section>
+        </TitledCard>
       )}
       {state !== 'pending' && <MutedAlerts silenceId={id} />}
-    </>
+    </div>
   )
 }
 

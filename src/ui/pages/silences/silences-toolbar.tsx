@@ -7,6 +7,7 @@ import { buttonClass } from '../../components/button/button.tsx'
 import { ChoiceGroup } from '../../components/field/choice-group.tsx'
 import { useSearchField } from '../../components/field/use-search-field.ts'
 import { Choices, MenuButton } from '../../components/menu/menu.tsx'
+import { capitalized } from '../../i18n/formats.ts'
 import { listedStateNames } from '../../i18n/terms.ts'
 import type { SearchParams } from '../../url-search.ts'
 import type { CreatorCount } from './model/silence-item.ts'
@@ -29,10 +30,10 @@ interface SilencesToolbarProps {
 }
 
 const orderText: Readonly<Record<SilenceOrder, string>> = {
-  ending: t`ending soonest`,
-  newest: t`last updated`,
-  mutes: t`most alerts`,
-  creator: t`creator`,
+  ending: t`Ending soonest`,
+  newest: t`Last updated`,
+  mutes: t`Most alerts`,
+  creator: t`Creator`,
 }
 
 export function SilencesToolbar({ view, counts, creators, onChange, searchRef }: SilencesToolbarProps) {
@@ -49,7 +50,11 @@ export function SilencesToolbar({ view, counts, creators, onChange, searchRef }:
         isLabelHidden
         value={view.state}
         onChange={(state) => onChange({ state })}
-        choices={listedStates.map((state) => ({ value: state, text: listedStateNames[state], count: counts[state] }))}
+        choices={listedStates.map((state) => ({
+          value: state,
+          text: capitalized(listedStateNames[state]),
+          count: counts[state],
+        }))}
       />
       <input
         ref={searchRef}
@@ -65,7 +70,7 @@ export function SilencesToolbar({ view, counts, creators, onChange, searchRef }:
           label={t`Creator`}
           value={view.creator}
           onChange={(creator) => onChange({ creator })}
-          options={[{ value: '', text: t`all` }, ...creatorOptions(creators, view.creator)]}
+          options={[{ value: '', text: t`All` }, ...creatorOptions(creators, view.creator)]}
         />
         <Choices
           label={t`Sort by`}

@@ -108,9 +108,9 @@ function SimulationForm({
           value={range}
           onChange={setRange}
           options={[
-            { value: 'hour', text: t`the last hour` },
-            { value: 'day', text: t`the last day` },
-            { value: 'week', text: t`the last week` },
+            { value: 'hour', text: t`The last hour` },
+            { value: 'day', text: t`The last day` },
+            { value: 'week', text: t`The last week` },
           ]}
         />
         <Button

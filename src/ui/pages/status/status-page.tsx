@@ -1,6 +1,7 @@
 // The Status page for operators. It shows problems first, then the receivers, the server and the configuration.
 
 import { t } from '@lingui/core/macro'
+import card from '../../components/card/card.module.css'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { ConfigSection } from './config-section.tsx'
 import { DeadLettersSection } from './deliveries/dead-letters-section.tsx'
@@ -14,7 +15,7 @@ import classes from './status-page.module.css'
 
 export function StatusPage() {
   return (
-    <div className={classes.page}>
+    <div className={`${card.box} ${card.ground} ${classes.page}`}>
       <PageTitle isHidden>{t`Status`}</PageTitle>
       <Problems />
       <DeadLettersSection />

@@ -57,7 +57,7 @@ export function AlertDetails({ alert, mutedBy, group, styles, onPickLabel }: Ale
         {mutedBy.map((name) => (
           <p key={name}>
             <Trans>
-              <StateBadge state="muted" /> by time interval <Link to="/routes">{name}</Link>
+              <StateBadge state="muted" beginsSentence /> by time interval <Link to="/routes">{name}</Link>
             </Trans>
           </p>
         ))}
@@ -139,7 +139,7 @@ function SilencedBy({ id }: { readonly id: string }) {
   return (
     <p>
       <Trans>
-        <StateBadge state="silenced" /> by{' '}
+        <StateBadge state="silenced" beginsSentence />:{' '}
         <Link to="/silences/$silenceId" params={{ silenceId: id }}>
           {silence?.comment.trim() || (silence?.matchers.map(wireMatcherText).join(', ') ?? id)}
         </Link>
@@ -162,7 +162,7 @@ function InhibitedBy({ fingerprint }: { readonly fingerprint: string }) {
   return (
     <p>
       <Trans>
-        <StateBadge state="inhibited" /> by {cause}
+        <StateBadge state="inhibited" beginsSentence /> by {cause}
       </Trans>
     </p>
   )

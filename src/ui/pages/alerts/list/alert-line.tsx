@@ -154,7 +154,7 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
 /** Leads to the form for a new silence, or to the silence that the alert has. */
 export function SilenceLink({ alert }: { readonly alert: WireAlert }) {
   const [id] = alert.status.silencedBy
-  if (id !== undefined) return <a href={`#/silences/${id}`}>{t`Its silence`}</a>
+  if (id !== undefined) return <a href={`#/silences/${id}`}>{t`View silence`}</a>
   return <NewSilenceLink search={silenceSearch([alert])}>{t`Silence`}</NewSilenceLink>
 }
 

@@ -15,7 +15,7 @@ import type { PickLabel } from '../../../components/labels/label-button.tsx'
 import { formatExactTime, formatTimeOfDay } from '../../../components/time/format-time.ts'
 import { TextWithTimes } from '../../../components/time/text-with-times.tsx'
 import { ShortTime } from '../../../components/time/times.tsx'
-import { labelOf, sortedLabels } from '../../../filter/labels.ts'
+import { labelOf, sortedLabels, summaryOf } from '../../../filter/labels.ts'
 import { moreText } from '../../../i18n/terms.ts'
 import type { TimeZone } from '../../../settings/settings.ts'
 import { eventLine } from '../model/event-line.ts'
@@ -63,6 +63,7 @@ export const HistoryEntry = memo(function HistoryEntry(props: HistoryEntryProps)
 
 function Details({ entry, earlier = [], instance, zone, onPickLabel }: HistoryEntryProps) {
   const { id, alerts, alertCount, groupKey, silence, schedule, matchers = [] } = entry
+  const summary = summaryOf(entry.annotations ?? {})
   return (
     <div className={panel.panel}>
       <div>
@@ -73,6 +74,7 @@ function Details({ entry, earlier = [], instance, zone, onPickLabel }: HistoryEn
             <Repetitions entry={each} />
           </p>
         ))}
+        {summary !== '' && <p className={classes.sentence}>{summary}</p>}
         {groupKey && <Link to="/history" search={{ group_key: [groupKey] }}>{t`History of this group`}</Link>}
         {entry.hasPayload && <SentPayload id={id} instance={instance} />}
       </div>

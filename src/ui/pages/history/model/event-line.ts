@@ -5,7 +5,7 @@ import { causeText, historyText, reasonText } from '../../../../features/history
 import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { pathOfKey } from '../../../../model/delivery-path.ts'
 import { targetLabel } from '../../../../model/integration-name.ts'
-import { placeNames } from '../../../../model/labels/naming-labels.ts'
+import { mentions, placeNames } from '../../../../model/labels/naming-labels.ts'
 import { compareAlerts, type LineLabel } from '../../../alerts/alert-comparison.ts'
 import { formatDuration } from '../../../components/time/format-time.ts'
 import { matchersOf, parseChips } from '../../../filter/chip.ts'
@@ -39,15 +39,34 @@ export function eventLine(entry: WireHistoryEntry): Readonly<Record<'event' | 'n
     entry.alertCount > 1 && alertCountText(entry.alertCount),
     [...new Set(objects.map(worded))].join(', '),
   ]
-  // A line is cut at its end, and most lines have the same places.
-  const isPlace = ({ name }: LineLabel): number => Number(placeNames.includes(name))
+  // A line is cut at its end, and most lines have the same cluster and region.
+  const isPlace = ({ name }: LineLabel): number => Number(name !== 'namespace' && placeNames.includes(name))
   const placesLast = tags.toSorted((one, other) => isPlace(one) - isPlace(other))
-  const details = [...detailsOf(entry), entry.alertCount === 1 && worded(placesLast)]
+  const details = [
+    ...detailsOf(entry),
+    addedSummary(entry, objects.flat()),
+    entry.alertCount === 1 && worded(placesLast),
+  ]
   return { event, name, object: object.filter(Boolean).join(': '), detail: details.filter(Boolean).join(' · ') }
 }
 
+/**
+ * Returns the summary of a firing alert if it has a label's value that the object lacks, as in "/var is full". "Pod is
+ * crash looping" would only push the namespace out of sight.
+ */
+function addedSummary({ kind, alerts, annotations = {} }: WireHistoryEntry, object: readonly LineLabel[]): string {
+  const summary = kind === 'alert firing' ? summaryOf(annotations) : ''
+  const { alertname, severity, ...others } = alerts[0]?.labels ?? {}
+  const isShown = (value: string): boolean => object.some((label) => mentions(label.value, value))
+  return Object.values(others).some((value) => mentions(summary, value) && !isShown(value)) ? summary : ''
+}
+
 function worded(labels: readonly LineLabel[]): string {
-  return labels.map((each) => (each.isNameOptional ? '' : each.name + (each.operator ?? '=')) + each.short).join(' · ')
+  return labels
+    .map(({ name, operator = '=', short, note, isNameOptional }) =>
+      [(isNameOptional ? '' : name + operator) + short, note].filter(Boolean).join(' '),
+    )
+    .join(' · ')
 }
 
 function subjectOf({ alerts, annotations = {}, matchers, groupKey = '' }: WireHistoryEntry) {
@@ -66,7 +85,7 @@ function subjectOf({ alerts, annotations = {}, matchers, groupKey = '' }: WireHi
 function detailsOf(entry: WireHistoryEntry): readonly (string | undefined)[] {
   const { kind, receiver = '', reason = '', error, startsAt = '', endsAt = '', by = [], byNames = by } = entry
   const duration = formatDuration(Date.parse(endsAt) - Date.parse(startsAt))
-  if (kind === 'alert firing') return [entry.alerts[0]?.labels.severity, summaryOf(entry.annotations ?? {})]
+  if (kind === 'alert firing') return [entry.alerts[0]?.labels.severity]
   if (kind === 'alert resolved' && startsAt && !entry.hasArrivedEnded) return [t`after ${duration}`]
   if ((kind === 'silence created' && !entry.replaces) || kind === 'alert acknowledged')
     return [endsAt && t`until ${endsAt}`, [entry.createdBy, entry.comment].filter(Boolean).join(': ')]

@@ -16,10 +16,10 @@ const fields = [
 ]
 
 const valueTexts = new Map([
-  ['', t`default`],
-  ['0', t`never`],
-  ['true', t`yes`],
-  ['false', t`no`],
+  ['', t`Default`],
+  ['0', t`Never`],
+  ['true', t`Yes`],
+  ['false', t`No`],
 ])
 
 /** Whether OptionsField edits this annotation. One with a value that it does not offer stays among the others. */

@@ -4,18 +4,20 @@
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
-import { day, hour } from '../../../../model/time/instant.ts'
+import { day, hour, type Instant } from '../../../../model/time/instant.ts'
 import { Button, buttonClass } from '../../../components/button/button.tsx'
 import { ChoiceGroup } from '../../../components/field/choice-group.tsx'
 import { SelectField } from '../../../components/field/select-field.tsx'
 import { TextField } from '../../../components/field/text-field.tsx'
-import { formatDuration, formatShortTime } from '../../../components/time/format-time.ts'
+import { formatDayAndTime, formatDuration, formatShortTime } from '../../../components/time/format-time.ts'
 import { formatLocalDateTime, parseLocalDateTime } from '../../../components/time/local-date-time.ts'
 import { useNow } from '../../../components/time/times.tsx'
 import { formatFilters } from '../../../filter/chip.ts'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'
+import type { TimeZone } from '../../../settings/settings.ts'
 import type { DraftErrors } from '../draft.ts'
+import form from '../draft-form.module.css'
 import { choiceId, presets } from '../duration-choice.ts'
 import type { DraftState } from '../use-draft.ts'
 import classes from './time-fields.module.css'
@@ -73,7 +75,7 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
   return (
     <div className={classes.times}>
       {hasStart && (
-        <div className={classes.start}>
+        <div className={classes.line}>
           <ChoiceGroup
             label={t`Start`}
             value={start === undefined ? 'now' : 'later'}
@@ -83,10 +85,23 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
               })
             }
             choices={[
-              { value: 'now', text: t`now` },
-              { value: 'later', text: t`later` },
+              { value: 'now', text: t`Now` },
+              { value: 'later', text: t`Later` },
             ]}
           />
+          {start !== undefined && (
+            <>
+              <TextField
+                label={t`Start time`}
+                isLabelHidden
+                type="datetime-local"
+                value={start}
+                onChange={moveStart}
+                error={errors.start}
+              />
+              {zoneField}
+            </>
+          )}
           {isNew && draft.variants.length === 0 && (
             <Link
               className={buttonClass('text')}
@@ -96,18 +111,6 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
           )}
         </div>
       )}
-      {start !== undefined && (
-        <div className={classes.dates}>
-          <TextField
-            label={t`Start time`}
-            type="datetime-local"
-            value={start}
-            onChange={moveStart}
-            error={errors.start}
-          />
-          {zoneField}
-        </div>
-      )}
       <div className={classes.duration}>
         <ChoiceGroup
           label={t`Duration`}
@@ -115,28 +118,20 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
           onChange={choose}
           choices={[
             ...presets.map(({ text, choice }) => ({ value: choiceId(choice), text })),
-            { value: 'until', text: t`custom end` },
+            { value: 'until', text: t`Custom end` },
           ]}
         />
         <TextField
           label={t`Other duration`}
           isLabelHidden
-          placeholder={t`or 90m, 3d…`}
+          placeholder={t`90m, 3d…`}
           value={duration.kind === 'typed' ? duration.text : ''}
           onChange={(text) => change({ duration: { kind: 'typed', text } })}
           error={duration.kind === 'until' ? undefined : errors.duration}
         />
-        {end !== undefined && end > Math.max(now, validated.start) && (
-          <span className={classes.end}>
-            {start === undefined
-              ? t`Ends ${formatShortTime(end, now, zone)}, in ${formatDuration(end - now)}`
-              : t`Ends ${formatShortTime(end, now, zone)}, after ${formatDuration(end - validated.start)}`}
-            {zone === 'local' && inputZone !== zone && ` (${t`local time`})`}
-          </span>
-        )}
       </div>
       {duration.kind === 'until' && (
-        <div className={classes.dates}>
+        <div className={classes.line}>
           <TextField
             label={t`End`}
             type="datetime-local"
@@ -152,8 +147,20 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
           )}
         </div>
       )}
+      <p className={form.note}>{periodSentence(draftState, now, zone)}</p>
     </div>
   )
+}
+
+/** Says when the silence applies, in the page's time zone. Empty while the times are invalid. */
+function periodSentence({ draft, validated: { start, end } }: DraftState, now: Instant, zone: TimeZone): string {
+  if (end === undefined || end <= Math.max(now, start)) return ''
+  const inZone = zone === 'local' && draft.inputZone !== zone ? ` (${t`local time`})` : ''
+  if (draft.start === undefined)
+    return t`Ends ${formatShortTime(end, now, zone) + inZone}, in ${formatDuration(end - now)}.`
+  const from = formatDayAndTime(start, now, zone)
+  const to = formatShortTime(end, start, zone) + inZone
+  return t`${from} to ${to}, for ${formatDuration(end - start)}.`
 }
 
 /** Returns the same time of day on the next date. Both are values of `datetime-local` inputs. */
@@ -187,8 +194,8 @@ function ZoneField(props: { readonly value: string; readonly onChange: (zone: st
       ]),
     ].map((value) => ({
       value,
-      text: value === 'local' ? t`local time` : value,
+      text: value === 'local' ? t`Local time` : value,
     })),
   )
-  return <SelectField label={t`Time zone`} options={options} {...props} />
+  return <SelectField label={t`Time zone`} isLabelHidden options={options} {...props} />
 }

@@ -1,8 +1,8 @@
-// The fields of a silence that its line in the list has no room for. The page of a single silence adds the others.
+// The fields of a silence that its line in the list has no room for. The page of a single silence has them too.
 
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
-import { Fragment, type ReactNode } from 'react'
+import { Fragment } from 'react'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import { buttonClass } from '../../../components/button/button.tsx'
 import { CopyButton } from '../../../components/button/copy-button.tsx'
@@ -15,65 +15,73 @@ import { ownAnnotations, scheduleIdOf } from '../../../silences/wire-silence.ts'
 import type { SilenceItem } from '../model/silence-item.ts'
 import classes from './silence-details.module.css'
 
-interface SilenceDetailsProps {
-  readonly item: SilenceItem
-  readonly hasMatchers: boolean
-  /** Further elements of the type `Fact`. */
-  readonly children?: ReactNode
-  readonly actions?: ReactNode
-}
-
-export function SilenceDetails({ item, hasMatchers, children, actions }: SilenceDetailsProps) {
-  const { silence, matchers } = item
-  const scheduleId = scheduleIdOf(silence)
+/** What an opened line shows. */
+export function SilenceDetails({ item, hasMatchers }: { readonly item: SilenceItem; readonly hasMatchers: boolean }) {
   return (
     <div className={classes.details}>
       <FactList>
         {hasMatchers && (
           <Fact name={t`Matchers`}>
-            <MatcherSets sets={[matchers, ...item.alternatives]} />
+            <MatcherSets sets={[item.matchers, ...item.alternatives]} />
           </Fact>
         )}
-        {item.receivers.length > 0 && (
-          <Fact name={t`Only for receivers`}>
-            <MatcherSets sets={item.receivers} />
-          </Fact>
-        )}
-        {children}
-        <Fact name={t`Start`}>
-          <ExactTime at={silence.startsAt} />
-        </Fact>
-        <Fact name={t`End`}>
-          <ExactTime at={silence.endsAt} />
-        </Fact>
-        <Fact name={t`Updated`}>
-          <ExactTime at={silence.updatedAt} />
-        </Fact>
-        {scheduleId !== undefined && (
-          <Fact name={t`Schedule`}>
-            <ScheduleLink id={scheduleId} />
-          </Fact>
-        )}
-        {ownAnnotations(silence).map(([name, text]) => (
-          <Fact key={name} name={name}>
-            <TextWithLinks text={text} />
-          </Fact>
-        ))}
-        <Fact name="ID">
-          <Link to="/silences/$silenceId" params={{ silenceId: silence.id }} className="mono">
-            {silence.id}
-          </Link>
-        </Fact>
+        <SilenceFacts item={item} />
       </FactList>
       <div className={classes.actions}>
-        {actions}
-        <Link className={buttonClass('text')} to="/history" search={{ search: [silence.id] }}>{t`History`}</Link>
-        <CopyButton
-          variant="text"
-          text={() => new URL(`#/silences/${silence.id}`, location.href).href}
-        >{t`Copy link`}</CopyButton>
+        <SilenceLinks id={item.silence.id} />
       </div>
     </div>
+  )
+}
+
+/** The content of a `FactList`, without the matchers. */
+export function SilenceFacts({ item: { silence, receivers } }: { readonly item: SilenceItem }) {
+  const scheduleId = scheduleIdOf(silence)
+  return (
+    <>
+      {receivers.length > 0 && (
+        <Fact name={t`Only for receivers`}>
+          <MatcherSets sets={receivers} />
+        </Fact>
+      )}
+      <Fact name={t`Start`}>
+        <ExactTime at={silence.startsAt} />
+      </Fact>
+      <Fact name={t`End`}>
+        <ExactTime at={silence.endsAt} />
+      </Fact>
+      <Fact name={t`Updated`}>
+        <ExactTime at={silence.updatedAt} />
+      </Fact>
+      {scheduleId !== undefined && (
+        <Fact name={t`Schedule`}>
+          <ScheduleLink id={scheduleId} />
+        </Fact>
+      )}
+      {ownAnnotations(silence).map(([name, text]) => (
+        <Fact key={name} name={name}>
+          <TextWithLinks text={text} />
+        </Fact>
+      ))}
+      <Fact name="ID">
+        <Link to="/silences/$silenceId" params={{ silenceId: silence.id }} className="mono">
+          {silence.id}
+        </Link>
+      </Fact>
+    </>
+  )
+}
+
+/** The link to the history of a silence, and the button that copies the link to its page. */
+export function SilenceLinks({ id }: { readonly id: string }) {
+  return (
+    <>
+      <Link className={buttonClass('text')} to="/history" search={{ search: [id] }}>{t`History`}</Link>
+      <CopyButton
+        variant="text"
+        text={() => new URL(`#/silences/${id}`, location.href).href}
+      >{t`Copy link`}</CopyButton>
+    </>
   )
 }
 

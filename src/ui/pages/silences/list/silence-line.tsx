@@ -10,7 +10,7 @@ import { CardLine } from '../../../components/card/card-line.tsx'
 import { withBreaks } from '../../../components/text/with-breaks.tsx'
 import { alertCountText } from '../../../i18n/terms.ts'
 import { suggestedHosts } from '../../../silences/host-words.ts'
-import { lineMatchers } from '../../../silences/line-matchers.ts'
+import { coverageText, lineMatchers } from '../../../silences/line-matchers.ts'
 import { Repetition } from '../../../silences/schedule-link.tsx'
 import { SilenceComment } from '../../../silences/silence-comment.tsx'
 import { scheduleIdOf } from '../../../silences/wire-silence.ts'
@@ -46,7 +46,9 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
   const { silence, matchers } = item
   const alerts = useMemo(() => alertsOf(item, state, props.alerts ?? []), [item, state, props.alerts])
   const { name, object, tags } = useMemo(() => lineMatchers(matchers, alerts[0]?.annotations), [matchers, alerts])
-  const total = [matchers, ...item.alternatives, ...item.receivers].flat().length
+  const all = [matchers, ...item.alternatives, ...item.receivers].flat()
+  const total = all.length
+  const isObjectFirst = name === '' && object.length > 0
   const hasMore = !isOpen && ((tags.length > maxTags && !isNarrow) || total > matchers.length)
   const count = alerts.length === 0 ? t`no alerts` : alertCountText(alerts.length)
   const notes = [hasMore && t`${total} matchers`, state !== 'expired' && count]
@@ -73,13 +75,21 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
         >
           <button
             type="button"
-            className={`${card.name} ${card.opener}`}
+            className={`${card.name} ${card.opener} ${isObjectFirst ? classes.object : ''}`}
             data-silence={silence.id}
             aria-expanded={isOpen}
             onClick={toggle}
           >
-            <strong>{name === '' ? t`Any alert` : withBreaks(name)}</strong>
-            <span className="visually-hidden"> {object.map(({ value }) => value).join(' ')}</span>
+            {isObjectFirst ? (
+              <strong>
+                <LineLabels labels={object.map((label) => ({ ...label, note: undefined }))} />
+              </strong>
+            ) : (
+              <>
+                <strong>{name === '' ? t`Any alert` : withBreaks(name)}</strong>
+                <span className="visually-hidden"> {object.map(({ value }) => value).join(' ')}</span>
+              </>
+            )}
           </button>
         </CardLine>
       </div>
@@ -97,7 +107,12 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
           onClick={toggle}
         >
           <span className={card.name}>
-            {object.length === 0 ? <span className="quiet">{t`anywhere`}</span> : <LineLabels labels={object} />}
+            {object.length === 0 && <span className="quiet">{t`anywhere`}</span>}
+            {isObjectFirst ? (
+              <span className="quiet">{coverageText(object, all)}</span>
+            ) : (
+              <LineLabels labels={object} />
+            )}
           </span>
         </CardLine>
         {isOpen && (

@@ -2,13 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { type Duration, minute, second } from '../../../../model/time/instant.ts'
-import {
-  formatAge,
-  formatDuration,
-  formatExactTime,
-  formatShortTime,
-  formatWeekday,
-} from '../../../components/time/format-time.ts'
+import { formatAge, formatDayAndTime, formatDuration, formatExactTime } from '../../../components/time/format-time.ts'
 import { useNow } from '../../../components/time/times.tsx'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'
@@ -20,7 +14,7 @@ export function TimeLeft({ item }: { readonly item: SilenceItem }) {
   const now = Math.max(useNow(), Date.parse(item.silence.updatedAt))
   const { startsAt, endsAt } = item
   const state = stateAt(item, now)
-  const start = `${formatWeekday(startsAt, zone)} ${formatShortTime(startsAt, now, zone)}`
+  const start = formatDayAndTime(startsAt, now, zone)
   return (
     <span className="figures" title={t`${formatExactTime(startsAt, zone)} to ${formatExactTime(endsAt, zone)}`}>
       {state === 'active' && t`${formatRemaining(endsAt - now)} left`}

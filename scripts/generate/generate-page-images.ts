@@ -81,11 +81,11 @@ const pictures: readonly Picture[] = [
     url: '/silences/new?comment=New%20disks',
     variants: { light: readme },
     prepare: async (page) => {
-      for (const host of ['db-1', 'db-2']) {
-        await page.getByRole('combobox', { name: 'Matchers' }).fill(`instance=${host}`)
-        await page.getByRole('option').first().click()
-      }
-      await page.getByText('later', { exact: true }).click()
+      await page.getByRole('combobox', { name: 'Matchers' }).fill('db-1, db-2')
+      await page.keyboard.press('Enter')
+      await page.getByRole('button', { name: /^instance: db-1/ }).click()
+      await page.getByLabel('Creator').fill('on-call-a')
+      await page.getByText('Later', { exact: true }).click()
       await page.getByText('4 h', { exact: true }).click()
       await page.getByRole('region', { name: 'Matching past alerts' }).waitFor()
     },

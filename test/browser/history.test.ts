@@ -250,6 +250,7 @@ test('a group, an alert, a silence and a receiver lead to their history', async 
   await entry(page, 'ops · silenced by').getByText('Quiet').waitFor()
   await page.goBack()
   await page.getByRole('region', { name: 'Suppressed notifications' }).getByRole('link', { name: 'Quiet' }).waitFor()
+  await page.getByRole('heading', { name: /^Suppressed notifications \d+ alerts?$/ }).waitFor()
   await page.goto(`${fixture.router.url}/#/status`)
   await page.getByRole('link', { name: 'History of broken' }).click()
   await entry(page, 'ECONNREFUSED').waitFor()

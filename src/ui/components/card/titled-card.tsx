@@ -1,13 +1,13 @@
 // A card with a heading, and rows that thin lines divide.
 
 import type { ReactNode } from 'react'
-import { formatNumber } from '../../i18n/formats.ts'
 import card from './card.module.css'
 import classes from './titled-card.module.css'
 
 interface TitledCardProps {
   readonly title: string
-  readonly count?: number
+  /** Follows the title in small print, such as "4 alerts". */
+  readonly count?: string
   /** Links and buttons at the end of the heading. */
   readonly actions?: ReactNode
   readonly children?: ReactNode
@@ -21,7 +21,7 @@ export function TitledCard({ title, count, actions, children }: TitledCardProps)
     <section className={`${card.box} ${classes.card}`} aria-label={title}>
       <div className={classes.header}>
         <h2>
-          {title} {count !== undefined && <small className="quiet">{formatNumber(count)}</small>}
+          {title} {count !== undefined && <small className="quiet">{count}</small>}
         </h2>
         {actions}
       </div>

@@ -36,7 +36,7 @@ export function MatchersCard({ item }: { readonly item: SilenceItem }) {
   )
 }
 
-/** Shows the pattern too, if the words are not the pattern itself. */
+/** Shows the exact matcher too, if the words differ from it. */
 function MatcherItem({ matcher }: { readonly matcher: Matcher }) {
   const { name, type, value, onlyValues = [] } = matcher
   const [isOpen, setOpen] = useState(false)
@@ -52,11 +52,11 @@ function MatcherItem({ matcher }: { readonly matcher: Matcher }) {
       ) : (
         <MatcherWords matcher={matcher} {...((isOpen || !isLong) && { maxValues: Number.POSITIVE_INFINITY })} />
       )}
-      {isList && !isLong && <code>{value}</code>}
+      {isList && !isLong && <code>{String(matcher)}</code>}
       {isLong && (
         <details onToggle={(event) => setOpen(event.currentTarget.open)}>
           <summary>{isList ? t`Show all values and the pattern` : t`Show the pattern`}</summary>
-          <code>{value}</code>
+          <code>{String(matcher)}</code>
         </details>
       )}
     </li>

@@ -11,7 +11,7 @@ import { buttonClass } from '../../components/button/button.tsx'
 import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { ShortTime } from '../../components/time/times.tsx'
 import { labelOf } from '../../filter/labels.ts'
-import { moreText } from '../../i18n/terms.ts'
+import { alertCountText, moreText } from '../../i18n/terms.ts'
 import { useServices } from '../../services.tsx'
 import { mutedAlerts } from './model/muted-alerts.ts'
 import classes from './muted-alerts.module.css'
@@ -36,7 +36,7 @@ export function MutedAlerts({ silenceId }: { readonly silenceId: string }) {
   return (
     <TitledCard
       title={t`Suppressed notifications`}
-      count={alerts.length}
+      count={alertCountText(alerts.length)}
       actions={
         <Link className={buttonClass('text')} to="/history" search={{ search: [silenceId] }}>{t`Show in History`}</Link>
       }

@@ -12,7 +12,7 @@ import card from '../../components/card/card.module.css'
 import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { ShortTime } from '../../components/time/times.tsx'
-import { capitalized } from '../../i18n/formats.ts'
+import { capitalized, formatNumber } from '../../i18n/formats.ts'
 import { silenceStateNames } from '../../i18n/terms.ts'
 import { useMaySilence } from '../../identity/use-identity.ts'
 import { SilenceComment } from '../../silences/silence-comment.tsx'
@@ -97,7 +97,7 @@ function SilenceView({ item }: { readonly item: SilenceItem }) {
       {state !== 'expired' && (
         <TitledCard
           title={state === 'active' ? t`Silenced now` : t`Matching now`}
-          count={alerts.length}
+          count={formatNumber(alerts.length)}
           actions={
             <Link
               className={buttonClass('text')}

@@ -1,5 +1,5 @@
-// `npm run record-release -- COMMIT`: builds a commit, and records its public surface and two data directories that it
-// has written.
+// `npm run record-release -- COMMIT`: builds a commit, adds its public surface to surface.txt, and records two data
+// directories that it has written.
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -9,7 +9,7 @@ import { scratchDirectory } from '../support/scratch-directory.ts'
 import { declaredSurface } from './declared-surface.ts'
 import { type Installation, install, interrupt, use } from './installation.ts'
 import { observedSurface } from './observed-surface.ts'
-import { buildRelease, type Checkout, mustRun, recordings, today } from './release.ts'
+import { buildRelease, type Checkout, mustRun, recordedSurface, recordings, surfaceFile, today } from './release.ts'
 import { burstSize, mailPort, readStoredState, type StateRecording, signals } from './stored-state.ts'
 
 const say = (text: string) => process.stderr.write(`${text}\n`)
@@ -23,13 +23,13 @@ mkdirSync(folder, { recursive: true })
 say('recording the public surface')
 // What only one of two runs shows depends on chance.
 const observed = new Set(await observedSurface(release)).intersection(new Set(await observedSurface(release)))
-const surface = [...observed.union(new Set(await declaredSurface(release)))].sort()
-writeFileSync(join(folder, 'surface.txt'), `${surface.join('\n')}\n`)
+const surface = new Set([...recordedSurface(), ...observed, ...(await declaredSurface(release))])
+writeFileSync(surfaceFile, `${[...surface].sort().join('\n')}\n`)
 for (const signal of signals) {
   say(`recording a data directory after ${signal}`)
   await recordDataDirectory(release, signal)
 }
-say(`recorded ${relative('', folder)}: commit it`)
+say(`recorded ${relative('', folder)} and ${relative('', surfaceFile)}: commit them`)
 
 async function recordDataDirectory(checkout: Checkout, signal: NodeJS.Signals): Promise<void> {
   await using scratch = await scratchDirectory()

@@ -1,6 +1,6 @@
-// The releases, and the folders in which their public surface and their data directories are recorded.
+// The releases, and where their public surface and their data directories are recorded.
 
-import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { nodeExecutable } from '../support/processes/alert-router.ts'
 import { run } from '../support/processes/child-process.ts'
@@ -9,6 +9,14 @@ const project = join(import.meta.dirname, '../..')
 
 /** Has a folder `VERSION-COMMIT` for each release. */
 export const recordings = join(import.meta.dirname, 'recorded')
+
+/** Has every line of the public surface that any release has had. */
+export const surfaceFile = join(import.meta.dirname, 'surface.txt')
+
+/** Returns the lines of `surfaceFile`. */
+export function recordedSurface(): readonly string[] {
+  return readFileSync(surfaceFile, 'utf8').trimEnd().split('\n')
+}
 
 /** A version of Tocsin that can be run. */
 export interface Checkout {

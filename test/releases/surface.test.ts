@@ -1,12 +1,10 @@
-// A program that was written against a release keeps working: today's public surface has every line of every recorded
-// one. If this fails, restore the name beside the new one (deprecated-names.ts). Do not edit a recording.
+// A program that was written against a release keeps working: today's public surface has every line of surface.txt.
+// If this fails, restore the name beside the new one (deprecated-names.ts). Do not remove a line from that file.
 
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
 import { declaredSurface } from './declared-surface.ts'
 import { observedSurface } from './observed-surface.ts'
-import { recordedReleases, recordings, today } from './release.ts'
+import { recordedSurface, today } from './release.ts'
 
 /** Wrong results of a release that have been corrected, each with its reason. */
 const corrected: Readonly<Record<string, string>> = {
@@ -19,10 +17,8 @@ beforeAll(async () => {
   surface = new Set((await Promise.all([declaredSurface(today), observedSurface(today)])).flat())
 }, 300_000)
 
-test.each(recordedReleases())('everything that %s had is still there', (release) => {
-  const recorded = readFileSync(join(recordings, release, 'surface.txt'), 'utf8')
-    .trimEnd()
-    .split('\n')
-  expect(recorded.length).toBeGreaterThan(1000)
+test('everything that a release has had is still there', () => {
+  const recorded = recordedSurface()
+  expect(recorded.length).toBeGreaterThan(10_000)
   expect(recorded.filter((line) => !surface.has(line) && !(line in corrected))).toEqual([])
 })

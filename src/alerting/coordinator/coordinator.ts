@@ -297,7 +297,7 @@ export class Coordinator {
       clock,
       retention,
       timers,
-      startAt: () => this.#startAt,
+      delayedUntil: () => this.#startAt,
       heldUntil: () => this.#heldUntil,
       notify: (notification, group) => flushGroup(notification, group, this.flushContext),
       onGroupStop: (group) => {

@@ -40,6 +40,7 @@ interface Owner {
   readonly context: () => FlushContext
   readonly current: () => Generation
   readonly loaded: () => Generation | undefined
+  /** Returns the end of the start delay, or of the hold after a freeze if that is later. */
   readonly startAt: () => Instant
   readonly onAlertsChanged: UnconfirmedAlertsOptions['onChange']
 }

@@ -40,7 +40,7 @@ function setUp(
     route: { ...route, ...options.route },
     timers: new GroupTimers({ clock, storage: memoryStorage() }),
     retention: 4 * hour,
-    startAt: () => start + (options.startDelay ?? 0),
+    delayedUntil: () => start + (options.startDelay ?? 0),
     settling: options.settling,
     onGroupStop: () => {},
     notify: async (notification) => {
@@ -236,7 +236,7 @@ function setUpLoads() {
       timers,
       notify,
       retention: hour,
-      startAt: () => 0,
+      delayedUntil: () => 0,
       onGroupStop: () => {},
       route: { ...route, groupBy: [], ...changes },
     })

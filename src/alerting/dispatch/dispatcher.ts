@@ -15,7 +15,7 @@ import type { GroupTimer, GroupTimers } from './group-timers.ts'
 import { type HasNotified, movedTimers } from './moved-timers.ts'
 import { type AdoptedGroup, type GroupAssignment, type PlannedGroup, planAdoption } from './plan-adoption.ts'
 
-export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'startAt' | 'heldUntil'> {
+export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'delayedUntil' | 'heldUntil'> {
   readonly clock: Clock
   readonly bus: EventBus
   /** The root of the route tree. */
@@ -58,7 +58,7 @@ export class Dispatcher {
         options.bus.emit({ type: 'resolved alerts removed', alerts, group: referenceTo(group) }),
       onEmpty: (group) => this.#close(group),
       settling: options.settling,
-      startAt: options.startAt,
+      delayedUntil: options.delayedUntil,
       heldUntil: options.heldUntil,
       onStop: options.onGroupStop,
     }
@@ -134,11 +134,11 @@ export class Dispatcher {
 
   /** Returns why groups are not being flushed, or undefined if they are. */
   findProblem(): string | undefined {
-    const { clock, startAt, heldUntil, settling } = this.#options
+    const { clock, delayedUntil, heldUntil, settling } = this.#options
     const now = clock.now()
-    if (now < startAt()) return 'the start delay has not elapsed'
+    if (now < delayedUntil()) return 'the start delay has not elapsed'
     if (settling?.() !== undefined) return 'this replica is catching up with its cluster'
-    const earliest = Math.max(startAt(), heldUntil?.() ?? 0)
+    const earliest = Math.max(delayedUntil(), heldUntil?.() ?? 0)
     for (const { nextFlush } of this.#groups) {
       if (Math.max(nextFlush, earliest) < now - minute) return 'the flush of a group is more than a minute late'
     }
@@ -202,7 +202,7 @@ export class Dispatcher {
    */
   #firstFlush(alert: Alert, route: Route, receivedAt: Instant): Instant {
     const isOld = alert.startsAt.at + route.groupWait < receivedAt
-    return Math.max(isOld ? receivedAt : receivedAt + route.groupWait, this.#options.startAt())
+    return Math.max(isOld ? receivedAt : receivedAt + route.groupWait, this.#options.delayedUntil())
   }
 
   #openFor(alert: Alert, route: Route, now: Instant): Group {

@@ -13,12 +13,12 @@ const resolved = postedAt('03:00', { name: 'HostDown', ends: '03:00' })
 const undelivered = { nextFlush: 0, flushes: 1, resolvedNotifiedThrough: 0, isDelivered: false }
 
 /** A group at 03:00 that is due at 03:01. Its receiver accepts everything, unless a test gives another `answer`. */
-function setUp(alerts = [firing], options: Partial<GroupOptions> = {}, startAt = 0) {
+function setUp(alerts = [firing], options: Partial<GroupOptions> = {}, delayedUntil = 0) {
   const clock = new ManualClock(at('03:00'))
   const flushes: (string | undefined)[] = []
   const answer = vi.fn(async () => true)
   const owner = {
-    startAt: () => startAt,
+    delayedUntil: () => delayedUntil,
     notify: ({ now }) => {
       flushes.push(timeOf(now))
       return answer()

@@ -26,7 +26,7 @@ export interface GroupOwner {
   /** Returns a promise while this instance catches up with its cluster. Flushes wait, as alerts may be outdated. */
   readonly settling?: (() => Promise<void> | undefined) | undefined
   /** Returns the end of `--dispatch.start-delay`, which moves when the wall clock is set. */
-  readonly startAt: () => Instant
+  readonly delayedUntil: () => Instant
   /** Returns the end of `holdAfterFreeze`. */
   readonly heldUntil?: (() => Instant) | undefined
   /** Runs the phases of a flush (flush/flush-phases.ts). Resolves with true if nothing is left to deliver. */
@@ -283,24 +283,34 @@ export class Group {
     void this.#notify(this.#takeSnapshot(now))
   }
 
-  /**
-   * Returns true if `task` has to wait for the start delay, the hold after a freeze or `GroupOwner.settling`, and runs
-   * it afterwards. A new group or alert is not held, because it might resolve before anyone is notified.
-   */
+  /** Returns true if `task` has to wait for `#earliestFlush` or `GroupOwner.settling`, and runs it afterwards. */
   #postpone(task: (now: Instant) => void): boolean {
     const clock = this.#clock
-    const heldUntil = this.#owner.heldUntil?.() ?? 0
-    const isNew = (alert: Alert) => this.isUnprocessed(alert.labels.fingerprint) && !isResolvedAt(alert, clock.now())
-    const isHeld = clock.now() < heldUntil && this.#flushes > 0 && !Iterator.from(this.#alerts).some(isNew)
-    const startAt = isHeld ? heldUntil : this.#owner.startAt()
-    if (clock.now() < startAt) {
-      this.#runAt(startAt, task)
+    const earliest = this.#earliestFlush(clock.now())
+    if (clock.now() < earliest) {
+      this.#runAt(earliest, task)
       return true
     }
     const settling = this.#owner.settling?.()
     // Timers share a time budget, so thousands of postponed flushes do not block the event loop.
     void settling?.then(() => this.#runAt(clock.now(), task))
     return settling !== undefined
+  }
+
+  /**
+   * Returns the end of the hold after a freeze, or else of the start delay. A new group or alert is not held, because
+   * it might resolve before anyone is notified.
+   */
+  #earliestFlush(now: Instant): Instant {
+    const heldUntil = this.#owner.heldUntil?.() ?? 0
+    const isHeld = now < heldUntil && this.#flushes > 0 && !this.#hasNewAlert(now)
+    return isHeld ? heldUntil : this.#owner.delayedUntil()
+  }
+
+  #hasNewAlert(now: Instant): boolean {
+    return Iterator.from(this.#alerts).some(
+      (alert) => this.isUnprocessed(alert.labels.fingerprint) && !isResolvedAt(alert, now),
+    )
   }
 
   async #notify(notification: Notification): Promise<void> {

@@ -43,7 +43,7 @@ function startAt(time: string, { storage = memoryStorage(), delayUntil = time } 
     route: config.route,
     timers: new GroupTimers({ clock, storage }),
     retention: hour,
-    startAt: () => at(delayUntil),
+    delayedUntil: () => at(delayUntil),
     onGroupStop: () => {},
     notify: async (notification, group) => {
       flushes[group.labels.get('alertname')]?.push(timeOf(notification.now))

@@ -6,7 +6,7 @@ import {
   type IntegrationConfig,
   type IntegrationContext,
 } from '../../integrations/integration.ts'
-import { isEmpty } from '../../integrations/rendering/field-renderer.ts'
+import { emptyValueSuffix } from '../../integrations/rendering/field-renderer.ts'
 import type { SnsConfig } from '../../integrations/sns/schema.ts'
 import type { WebhookConfig } from '../../integrations/webhook/schema.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
@@ -132,9 +132,9 @@ export function simulatedIntegration(
  * then empty although its template may be right.
  */
 function isCausedByBareAlerts(mistake: string, { alerts }: Delivery): boolean {
-  if (mistake === `severity${isEmpty}`) return !alerts.some(({ labels }) => labels.has('severity'))
+  if (mistake === `severity${emptyValueSuffix}`) return !alerts.some(({ labels }) => labels.has('severity'))
   const isBare = ({ annotations }: Alert): boolean => annotations.names.every((name) => name.startsWith('tocsin_'))
-  return mistake.endsWith(isEmpty) && alerts.some(isBare)
+  return mistake.endsWith(emptyValueSuffix) && alerts.some(isBare)
 }
 
 /**

@@ -9,7 +9,6 @@ import type { Outline } from '../../model/message/outline.ts'
 import type { MailProgress } from '../../model/notification.ts'
 import { reportIfBug } from '../../platform/bug-reports.ts'
 import { abortReason } from '../../platform/network/abort-reason.ts'
-import type { WriteText } from '../../platform/template/execute.ts'
 import {
   type Attempt,
   defineIntegration,
@@ -144,14 +143,6 @@ export function buildMail(input: RequestInput<EmailConfig>, metadata: MailMetada
   const { config, delivery } = input
   const payload = withLinkToAlerts(payloadOf(input))
   const render = optionRenderer(input, payload)
-  const inHtml: Payload = {
-    ...payload,
-    markup: markups.html,
-    onWritten: ({ leftOut }) => reportLeftOut(payload, leftOut),
-  }
-  const html = payload.isShort && config.html === defaultHtml ? '' : config.html
-  const text = config.text || (payload.isReadable && ['', defaultHtml].includes(html) ? readableText : '')
-  const writeHtml = (write: WriteText): void => namingOption('html', () => input.writeHtml(html, inHtml, write))
   const from = parseAddresses('from', render('from', config.from))
   const [sender] = from
   if (sender === undefined || from.length > 1)
@@ -159,20 +150,35 @@ export function buildMail(input: RequestInput<EmailConfig>, metadata: MailMetada
   const to = parseAddresses('to', render('to', config.to))
   const thread = threadId(delivery.notification.groupKey, config.threading, metadata)
   const headers = renderHeaders(input, { ...payload, isInThread: thread !== undefined })
-  const plain = text && (repairing(payload, () => render('text', text)) ?? builtInList(payload))
-  const mailWith = (writeBody: WriteBody): OutgoingMail['data'] =>
-    composeMail(
-      {
-        headers,
-        thread,
-        text: text === '' ? undefined : (write) => write(plain),
-        html: html === '' ? undefined : writeBody,
-      },
-      metadata,
-    )
+  const html = payload.isShort && config.html === defaultHtml ? '' : config.html
+  const text = config.text || (payload.isReadable && ['', defaultHtml].includes(html) ? readableText : '')
+  const content = { headers, thread, text: textPart(input, payload, text) }
   // The HTML is encoded while it is rendered, so after a failure the whole mail is composed again.
-  const data = repairing(payload, () => mailWith(writeHtml)) ?? mailWith((write) => write(builtInList(inHtml)))
+  const data =
+    repairing(payload, () => composeMail({ ...content, html: htmlPart(input, payload, html) }, metadata)) ??
+    composeMail({ ...content, html: fixedPart(builtInList(inHtml(payload))) }, metadata)
   return { from: sender, to, data }
+}
+
+/** Undefined without a template. If the template fails, the part has the built-in text. */
+function textPart(input: RequestInput<EmailConfig>, payload: Payload, template: string): WriteBody | undefined {
+  if (template === '') return undefined
+  const render = optionRenderer(input, payload)
+  return fixedPart(repairing(payload, () => render('text', template)) ?? builtInList(payload))
+}
+
+/** Undefined without a template. If the template fails, writing the part throws an IntegrationError. */
+function htmlPart(input: RequestInput<EmailConfig>, payload: Payload, template: string): WriteBody | undefined {
+  if (template === '') return undefined
+  return (write) => namingOption('html', () => input.writeHtml(template, inHtml(payload), write))
+}
+
+function fixedPart(text: string): WriteBody {
+  return (write) => write(text)
+}
+
+function inHtml(payload: Payload): Payload {
+  return { ...payload, markup: markups.html, onWritten: ({ leftOut }) => reportLeftOut(payload, leftOut) }
 }
 
 /** A header other than the subject and the addresses is left out if its template fails. */

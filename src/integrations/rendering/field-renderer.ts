@@ -7,7 +7,7 @@ import { optionRenderer, type RenderOption } from './option-renderer.ts'
 import type { Payload } from './payload.ts'
 
 /** Follows the name of an option in the report of an empty value. */
-export const isEmpty = ' is empty after templating'
+export const emptyValueSuffix = ' is empty after templating'
 
 /** The ways to render an option. They differ in what happens if its template fails. */
 export interface FieldRenderer {
@@ -35,7 +35,7 @@ export function fieldRenderer(
     required(option, template, medium) {
       const rendered = text(option, template, medium)
       if (rendered.trim() !== '' || !mayRepair(payload)) return rendered
-      payload.reportMistake?.(option + isEmpty)
+      payload.reportMistake?.(option + emptyValueSuffix)
       return builtInLine({ ...payload, ...medium }, medium?.limit)
     },
     optional: (option, template, medium) => repairing(payload, () => render(option, template, medium)) ?? '',

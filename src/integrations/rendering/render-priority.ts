@@ -5,7 +5,7 @@ import { fires } from '../../model/message/outline.ts'
 import { oneLine } from '../../model/message/shorten.ts'
 import { type Severity, severityRank } from '../../model/severity.ts'
 import type { RequestInput } from '../contract.ts'
-import { isEmpty, mayRepair, repairing } from './field-renderer.ts'
+import { emptyValueSuffix, mayRepair, repairing } from './field-renderer.ts'
 import { optionRenderer } from './option-renderer.ts'
 import type { Payload } from './payload.ts'
 
@@ -35,7 +35,8 @@ export function renderPriority(
   // A template that reads the firing alerts has no value for a resolution, and needs none.
   if (payload.status === 'resolved') return priorityOfWorst(payload, scale)
   const expected = scale.valid.filter(Boolean).join(', ')
-  const mistake = text.trim() === '' ? isEmpty : ` is ${JSON.stringify(oneLine(text, 40))}, not one of ${expected}`
+  const mistake =
+    text.trim() === '' ? emptyValueSuffix : ` is ${JSON.stringify(oneLine(text, 40))}, not one of ${expected}`
   payload.reportMistake?.(option + mistake)
   return listedPriority(payload, scale, (alerts) => render({ ...payload, alerts }) ?? '')
 }

@@ -11,7 +11,8 @@ import { slowAfter, slowMailAfter } from '../../../model/longest-waits.ts'
 import type { Delivery, Notification } from '../../../model/notification.ts'
 import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
 import { reportBug } from '../../../platform/bug-reports.ts'
-import type { Clock, Timer } from '../../../platform/event-loop/clock.ts'
+import type { Clock } from '../../../platform/event-loop/clock.ts'
+import { AttemptTimers } from './attempt-timers.ts'
 import type { QueueSlot, ServiceQueue } from './service-queue.ts'
 
 /**
@@ -70,8 +71,17 @@ export class Sender {
   async attempt(delivery: Delivery, slot: QueueSlot, attempt: number): Promise<AttemptResult> {
     const startedAt = this.#clock.now()
     const abort = new AbortController()
-    const timers = this.#startTimers(delivery, slot, abort)
-    const sending = { startedAt, abort, result: this.#send(delivery, abort.signal, timers.onComposing) }
+    const timers = new AttemptTimers({
+      clock: this.#clock,
+      holdsSlotFor: this.ref.name === 'email' ? slowMailAfter : slowAfter,
+      // An integration with its own timeout aborts the attempt itself.
+      timeLimit: this.#integration.timeout === undefined ? timeLimit(delivery.notification, startedAt) : undefined,
+      freeSlot: () => void (this.#underWay.length < maxUnderWay && slot.leave()),
+      onUnanswered: () => this.#reportUnanswered(delivery, startedAt),
+      onTimeOut: () => timeOut(abort),
+    })
+    const sent = this.#send(delivery, abort.signal, (message) => timers.composing(message))
+    const sending = { startedAt, abort, result: sent }
     this.#underWay.push(sending)
     const result = await sending.result
     const took = this.#clock.now() - startedAt
@@ -129,50 +139,10 @@ export class Sender {
     }
   }
 
-  /**
-   * Frees the slot of an attempt when it is slow, and aborts the attempt at its time limit. That limit, and the wait
-   * for an answer, count from when the message is composed. A mail about 5,000 alerts may take longer to compose than
-   * `group_interval`, and would otherwise be begun again and again.
-   */
-  #startTimers({ notification, alerts }: Delivery, slot: QueueSlot, abort: AbortController): AttemptTimers {
-    const clock = this.#clock
-    const startedAt = clock.now()
-    const leave = (): void => void (this.#underWay.length < maxUnderWay && slot.leave())
-    /** Undefined while the message is being composed. */
-    let sentAt: Instant | undefined = startedAt
-    let leaving: Timer | undefined
-    const awaitAnswer = (): void => {
-      const answerBy = (sentAt ?? clock.now()) + slowAfter
-      if (sentAt === undefined || answerBy > clock.now()) timer = clock.at(answerBy, awaitAnswer)
-      else unanswered(sentAt)
-    }
-    const unanswered = (since: Instant): void => {
-      const isFirst = !this.queue.isUnresponsive
-      this.queue.reportSlow()
-      this.#bus.emit({ type: 'attempt unanswered', integration: this.ref, notification, alerts, startedAt, isFirst })
-      // An integration with its own timeout aborts the attempt itself.
-      if (this.#integration.timeout !== undefined) return
-      timer = clock.at(since + timeLimit(notification, startedAt), () => timeOut(abort))
-    }
-    let timer = clock.at(startedAt + slowAfter, () => {
-      if (this.ref.name === 'email') leaving = clock.at(startedAt + slowMailAfter, leave)
-      else leave()
-      awaitAnswer()
-    })
-    const composed = (): void => {
-      sentAt = clock.now()
-    }
-    return {
-      onComposing(message) {
-        sentAt = undefined
-        message.then(composed, composed)
-      },
-      isInTime: () => clock.now() - (sentAt ?? startedAt) < slowAfter,
-      stop() {
-        timer.cancel()
-        leaving?.cancel()
-      },
-    }
+  #reportUnanswered({ notification, alerts }: Delivery, startedAt: Instant): void {
+    const isFirst = !this.queue.isUnresponsive
+    this.queue.reportSlow()
+    this.#bus.emit({ type: 'attempt unanswered', integration: this.ref, notification, alerts, startedAt, isFirst })
   }
 }
 
@@ -184,14 +154,6 @@ interface RunningAttempt {
   readonly startedAt: Instant
   readonly abort: AbortController
   readonly result: Promise<AttemptResult>
-}
-
-interface AttemptTimers {
-  readonly onComposing: OnComposing
-  /** Whether the service has had the message for less than `slowAfter`. */
-  isInTime(): boolean
-  /** Call this when the attempt has ended. */
-  stop(): void
 }
 
 /**

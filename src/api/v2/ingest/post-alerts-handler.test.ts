@@ -5,14 +5,23 @@ import { faultyStorage } from '../../../../test/support/storage/faulty-storage.t
 
 const request = { method: 'POST', url: '/api/v2/alerts', payload: [{ labels: { alertname: 'DiskFull' } }] } as const
 
-test('the response waits until a new alert is on disk', async () => {
+const withAnnotations = (annotations: object) => ({ ...request, payload: [{ ...request.payload[0], annotations }] })
+
+test.each([
+  ['a new alert', []],
+  ['a changed annotation', [withAnnotations({ summary: '91 % full' })]],
+])('the response waits until %s is on disk', async (_, earlier) => {
   const { storage, disk } = faultyStorage()
   const { server, alerts } = apiFixture({ storage })
+  for (const each of earlier) await server.inject(each)
   const write = Promise.withResolvers<void>()
   disk.hold = write.promise
   let status: number | undefined
-  const response = server.inject(request).then(({ statusCode }) => (status = statusCode))
-  while (alerts.size === 0) await settle()
+  const received = new Promise((resolve) => alerts.subscribe(resolve))
+  const response = server
+    .inject(withAnnotations({ summary: '99 % full' }))
+    .then(({ statusCode }) => (status = statusCode))
+  await received
   for (let turn = 0; turn < 10; turn++) await settle()
   expect(status).toBeUndefined()
   write.resolve()
@@ -25,4 +34,15 @@ test('an alert that cannot be written gets an error', async () => {
   disk.isFull = true
   const response = await apiFixture({ storage }).server.inject(request)
   expect([response.statusCode, response.body]).toEqual([500, expect.stringContaining('no space left')])
+})
+
+test('an invalid annotation name is rejected after a valid alert with the same label names', async () => {
+  const { server, alerts } = apiFixture()
+  const payload = [
+    { labels: { alertname: 'Valid' }, annotations: { summary: 'a' } },
+    { labels: { alertname: 'Invalid' }, annotations: { '': 'a' } },
+  ]
+  const response = await server.inject({ ...request, payload })
+  expect([response.statusCode, response.body]).toEqual([400, expect.stringContaining('invalid annotations')])
+  expect(alerts.size).toBe(1)
 })

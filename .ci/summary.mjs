@@ -22,7 +22,7 @@ const tests = [...files.values()].flatMap(({ tests }) => tests)
 const passed = tests.filter(({ status }) => status === 'passed')
 const skipped = tests.filter(({ status }) => status !== 'passed' && status !== 'failed')
 const failures = [
-  ...tests.filter(({ status }) => status === 'failed').map(({ name, error }) => `${name}\n    ${error}`),
+  ...tests.filter(({ status }) => status === 'failed').map(withError),
   ...skipped.filter(({ file }) => !(file in allowedSkips)).map(({ name }) => `${name}: skipped`),
   ...[...files].filter(([, { isBroken }]) => isBroken).map(([file]) => `${file}: did not load, or a hook threw`),
   ...testFiles().flatMap((file) => (files.has(file) ? [] : `${file}: no part has run it`)),
@@ -40,10 +40,7 @@ printList(
   'Slowest files',
   slowest.map(([file, { seconds }]) => `${time(seconds)}  ${file}`),
 )
-printList(
-  'Passed only in a retry',
-  passed.filter(({ error }) => error !== undefined).map(({ name }) => name),
-)
+printList('Passed only in a retry', passed.filter(({ error }) => error !== undefined).map(withError))
 printList(
   'Skipped with a reason',
   skipped.filter(({ file }) => file in allowedSkips).map(({ file, name }) => `${name}: ${allowedSkips[file]}`),
@@ -90,6 +87,11 @@ function testFiles() {
     .filter((root) => existsSync(root))
     .flatMap((root) => readdirSync(root, { recursive: true }).map((path) => join(root, path)))
     .filter((path) => /\.test\.tsx?$/.test(path))
+}
+
+/** The error is that of the test's first attempt. */
+function withError({ name, error }) {
+  return `${name}\n    ${error}`
 }
 
 function printList(title, lines) {

@@ -52,7 +52,7 @@ test('the summary has the time of each part, and of each file in all parts', asy
   expect(stdout).toContain('Slowest files:\n   1:02  test/a.test.ts\n')
 })
 
-test('the summary names a test that the real Vitest has retried, and the error of one that has failed', async () => {
+test('the summary has the first error of a test that the real Vitest has retried, and of one that has failed', async () => {
   await using scratch = await scratchDirectory()
   await scratch.write(
     'a.test.mjs',
@@ -63,6 +63,6 @@ test('the summary names a test that the real Vitest has retried, and the error o
   await run([...vitest, '--reporter=json', '--outputFile=browser.json'], { cwd: scratch.path })
   await scratch.write('parts', 'browser 0 0 1\n')
   const { stdout } = await summarize(scratch)
-  expect(stdout).toContain('Passed only in a retry:\n  a.test.mjs: flaky\n\n')
+  expect(stdout).toContain('Passed only in a retry:\n  a.test.mjs: flaky\n    AssertionError: expected 1 to be 2')
   expect(stdout).toContain('Failed:\n  a.test.mjs: broken\n    AssertionError: expected 2 to be 3')
 })

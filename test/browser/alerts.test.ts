@@ -401,7 +401,6 @@ test('while the server is down the page keeps its data, and afterwards it marks 
   await page.getByText(/Server unreachable since .* The data below is from then/).waitFor()
   expect(await linesOf(page).count()).toBe(1)
   await using _second = await start()
-  await page.getByRole('button', { name: 'Retry now' }).click()
   await expect.poll(() => page.getByText(/Server unreachable/).count()).toBe(0)
   await page.getByText('live', { exact: true }).waitFor()
   expect(await filterOf(page).inputValue()).toBe('half a ma')
@@ -410,7 +409,8 @@ test('while the server is down the page keeps its data, and afterwards it marks 
   await page.getByText('not resent').waitFor()
   await send()
   await expect.poll(() => page.getByText('not resent').count()).toBe(0)
-  expect(await linesOf(page).count()).toBe(1)
+  // If the server has stopped while scripts were loading, the page reloads once the filter has lost the focus.
+  await expect.poll(() => linesOf(page).count()).toBe(1)
 })
 
 test('while alerts are being rejected, neither the page nor the wall says that all is quiet', async () => {

@@ -90,3 +90,29 @@ test('a body that arrives slowly is awaited', async () => {
   // A jump of the clock times out any other request that happens to be under way, until that one is retried.
   await expect.poll(list.state).toBe('live')
 })
+
+test('"Retry now" asks the server at once', async () => {
+  await using opened = await fixture.open('/alerts')
+  const { page } = opened
+  await page.getByText('live', { exact: true }).waitFor()
+  await page.route('**/api/tocsin/v1/live*', (route) => route.abort())
+  // Requests fail until one is made in response to a click, so the page cannot reconnect by itself.
+  await page.evaluate(() => {
+    const realFetch = window.fetch
+    let isClicking = false
+    let isUp = false
+    const onClick = () => {
+      isClicking = true
+      setTimeout(() => (isClicking = false))
+    }
+    addEventListener('click', onClick, { capture: true })
+    window.fetch = (url, init) => {
+      isUp ||= isClicking
+      return isUp || !String(url).includes('api/') ? realFetch(url, init) : Promise.reject(new TypeError('down'))
+    }
+    dispatchEvent(new Event('online'))
+  })
+  await page.getByText('Server unreachable since').waitFor()
+  await page.getByRole('button', { name: 'Retry now' }).click()
+  await page.getByText('Server unreachable since').waitFor({ state: 'detached' })
+})

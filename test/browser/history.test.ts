@@ -246,7 +246,7 @@ test('a group, an alert, a silence and a receiver lead to their history', async 
   await page.getByText('Only the alert Lag').waitFor()
   expect(await entries(page).filter({ hasNotText: 'Lag' }).count()).toBe(0)
   await page.goto(`${fixture.router.url}/#/silences/${silenceId}`)
-  await page.getByRole('main').getByRole('link', { name: 'History' }).click()
+  await page.getByRole('main').getByRole('link', { name: 'History', exact: true }).click()
   await entry(page, 'ops · silenced by').getByText('Quiet').waitFor()
   await page.goBack()
   await page.getByRole('region', { name: 'Suppressed notifications' }).getByRole('link', { name: 'Quiet' }).waitFor()

@@ -91,28 +91,22 @@ test('a body that arrives slowly is awaited', async () => {
   await expect.poll(list.state).toBe('live')
 })
 
-test('"Retry now" asks the server at once', async () => {
-  await using opened = await fixture.open('/alerts')
-  const { page } = opened
-  await page.getByText('live', { exact: true }).waitFor()
-  await page.route('**/api/tocsin/v1/live*', (route) => route.abort())
-  // Requests fail until one is made in response to a click, so the page cannot reconnect by itself.
+test('"Retry now" reconnects before the next poll', async () => {
+  await using list = await openList()
+  const { page } = list
+  // Requests fail until the click, so the page cannot reconnect before it.
   await page.evaluate(() => {
     const realFetch = window.fetch
-    let isClicking = false
-    let isUp = false
-    const onClick = () => {
-      isClicking = true
-      setTimeout(() => (isClicking = false))
-    }
-    addEventListener('click', onClick, { capture: true })
-    window.fetch = (url, init) => {
-      isUp ||= isClicking
-      return isUp || !String(url).includes('api/') ? realFetch(url, init) : Promise.reject(new TypeError('down'))
-    }
+    window.fetch = () => Promise.reject(new TypeError('down'))
+    addEventListener('click', () => (window.fetch = realFetch), { capture: true })
     dispatchEvent(new Event('online'))
   })
-  await page.getByText('Server unreachable since').waitFor()
+  const banner = page.getByText('Server unreachable since')
+  await banner.waitFor()
+  // With the clock stopped, the page does not poll. It only gets the time to end its pause between two refreshes.
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 20_000)
+  await page.clock.runFor(2_000)
   await page.getByRole('button', { name: 'Retry now' }).click()
-  await page.getByText('Server unreachable since').waitFor({ state: 'detached' })
+  await page.clock.runFor(3_000)
+  await banner.waitFor({ state: 'detached' })
 })

@@ -8,7 +8,7 @@ export const kubernetesFlags = {
     help: "Read the Prometheus Operator's AlertmanagerConfig resources from Kubernetes, each as a part of the configuration. (Tocsin only)",
   }),
   'kubernetes.kubeconfig': text({
-    help: "Path to a kubeconfig file. By default, the pod's service account is used. (Tocsin only)",
+    help: "Path to a kubeconfig file, in which a user's tokenFile is ignored. By default, the pod's service account is used. (Tocsin only)",
   }),
   'kubernetes.namespace': texts({
     help: 'Only read resources in this namespace, not all namespaces. May be repeated. (Tocsin only)',

@@ -29,7 +29,7 @@ const add = defineCommand({
     by: text({ placeholder: 'MEMBER', help: 'Who is on call instead.' }),
     start: text({
       placeholder: 'TIME',
-      help: "Start time, such as '2027-01-31 18:00'. If omitted or in the past, starts now.",
+      help: "Start time, such as '2027-01-31 18:00'. If omitted or a past date, starts now. A time of day that has just passed means tomorrow.",
     }),
     duration: text({
       short: 'd',

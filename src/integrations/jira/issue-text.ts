@@ -6,8 +6,8 @@ import { boolean } from '../../platform/schema/fields/number-fields.ts'
 import { object } from '../../platform/schema/fields/object.ts'
 import { templateText } from '../../platform/schema/fields/template-fields.ts'
 
-function textObject(initial: string) {
-  return object('a text of a jira integration', {
+function textObject(key: string, initial: string) {
+  return object(key, {
     template: member(templateText, 'The text.', { initial }),
     enable_update: member(optional(boolean), 'Whether to update the text of an existing issue. Defaults to true.'),
   })
@@ -23,8 +23,8 @@ export type IssueText = Infer<ReturnType<typeof textObject>>
  * Declares the summary or the description.
  * @param initial the default template, which also applies to an object without `template`
  */
-export function issueText(documentation: string, initial: string): Member<IssueText> {
-  const objectField = textObject(initial)
+export function issueText(key: string, documentation: string, initial: string): Member<IssueText> {
+  const objectField = textObject(key, initial)
   const field: Field<IssueText> = {
     ...objectField,
     shape: { type: 'either', fields: [templateText, objectField] },

@@ -12,7 +12,7 @@ test.each([
   ['{project: p, issue_type: t}', ['api_url: this jira integration has no url']],
   [`{${required}, api_type: server}`, ['71: "server" is not a type of a Jira API']],
   [`{${required}, api_type: }`, ['61: this jira integration has no api_type']],
-  [`{${required}, summary: {text: x}}`, ['71: unknown key "text" in a text of a jira integration']],
+  [`{${required}, summary: {text: x}}`, ['71: unknown key "text" in summary']],
 ])('problems of %s', (yaml, problems) => {
   expect(readEntry(jira, yaml).problems).toEqual(problems)
 })

@@ -26,8 +26,9 @@ const members = {
     { initial: 'auto' },
   ),
   project: member(templateText, 'The project key.'),
-  summary: issueText('The summary. Truncated to 255 characters.', '{{ template "jira.default.summary" . }}'),
+  summary: issueText('summary', 'The summary. Truncated to 255 characters.', '{{ template "jira.default.summary" . }}'),
   description: issueText(
+    'description',
     'The description. Truncated to 32767 characters. For API v3, it must be JSON in the Atlassian Document Format.',
     '{{ template "jira.default.description" . }}',
   ),

@@ -2,7 +2,7 @@
 #
 #   http://localhost:9093   Tocsin
 #   http://localhost:9090   Prometheus; its rules are at /rules
-#   http://localhost:8025   Mailpit, the mailbox. A mail is escalated after 30 s; its button Acknowledge stops the next step
+#   http://localhost:8025   Mailpit, the mailbox. An email escalates after 30 s; click Acknowledge in it to stop that
 #   http://localhost:5001   the last notification of the webhook; `docker compose logs -f webhook` shows all of them
 #
 # `docker compose --profile ha up` starts two more replicas, at ports 9095 and 9096. The three notify as one: stop any of them.

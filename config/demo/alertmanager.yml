@@ -4,7 +4,7 @@
 
 global:
   message_style: readable
-  # Mailpit accepts all mail, without authentication or TLS. For a real mail server, remove smtp_require_tls.
+  # Mailpit accepts every email, without authentication or TLS. For a real mail server, remove smtp_require_tls.
   smtp_smarthost: mailpit:1025
   smtp_from: tocsin@example.org
   smtp_require_tls: false
@@ -28,7 +28,7 @@ route:
     - matchers: [team="db"]
       receiver: database-mail
       group_interval: 20s
-      # Unless someone follows the link in a mail and acknowledges, two more mails follow.
+      # Unless someone follows the link in an email and acknowledges, two more emails follow.
       escalate:
         - { after: 30s, receiver: second-line }
         - { after: 10m, receiver: team-lead }

@@ -19,7 +19,7 @@ groups:
           summary: 'Packets to node-2 take longer than a second'
           description: 'Inhibited by NodeDown: Tocsin shows it as suppressed, and sends no notification.'
 
-      # Two alerts with the same name, which are notified in one mail.
+      # Two alerts with the same name, which are notified in one email.
       - alert: DiskFillingUp
         expr: vector(1)
         labels: { severity: warning, team: db, instance: 'db-1:9100' }

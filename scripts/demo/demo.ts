@@ -75,11 +75,11 @@ async function runDemo(): Promise<void> {
   Webhook     http://127.0.0.1:${ports.webhook}
   Prometheus  ${prometheus ? `http://127.0.0.1:${ports.prometheus}` : 'is not on the PATH, so a script sends the alerts'}
 
-The first alerts and mails arrive within half a minute. Three things to try:
+The first alerts and emails arrive within half a minute. Three things to try:
 
-  1. Open a mail, and press Acknowledge:  ${mailbox.url}
-  2. Open an alert, and press Silence:    ${tocsin.url}/#/alerts
-  3. Read which alerts were noise:        ${tocsin.url}/#/history/report
+  1. Open an email, and click Acknowledge:  ${mailbox.url}
+  2. Open an alert, and click Silence:      ${tocsin.url}/#/alerts
+  3. Read which alerts were noise:          ${tocsin.url}/#/history/report
 
 Ctrl-C stops the demo, and deletes its data.`)
   await Promise.race([stopped, ...[tocsin.process, webhook, prometheus ?? []].flat().map(failAtExit)])

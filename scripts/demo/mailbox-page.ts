@@ -15,10 +15,10 @@ export function mailboxPage(mails: readonly ReceivedMail[]): Responder {
 }
 
 function hintFor(mails: readonly ReceivedMail[]): string {
-  if (mails.length === 0) return 'No mail has arrived yet.'
+  if (mails.length === 0) return 'No email has arrived yet.'
   const name = 'DiskFillingUp'
   const isDemo = mails.some(({ subject }) => subject.includes(name))
-  return isDemo ? `Open a mail about ${name}, and press Acknowledge in it.` : 'Click a subject to open its mail.'
+  return isDemo ? `Open an email about ${name}, and click Acknowledge in it.` : 'Click a subject to open its email.'
 }
 
 function listOf(mails: readonly ReceivedMail[]): string {

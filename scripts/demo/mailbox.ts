@@ -8,4 +8,4 @@ import { mailboxPage } from './mailbox-page.ts'
 const { SMTP_PORT = '1025', PORT = '8025' } = process.env
 const smtp = await mailServer(Number(SMTP_PORT))
 const page = await recordingServer(mailboxPage(smtp.mails), { port: Number(PORT) })
-console.log(`Send mail to ${smtp.smarthost}, and read it at ${page.url}`)
+console.log(`Send email to ${smtp.smarthost}, and read it at ${page.url}`)

@@ -106,7 +106,10 @@ test('"Retry now" reconnects before the next poll', async () => {
   // With the clock stopped, the page does not poll. It only gets the time to end its pause between two refreshes.
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 20_000)
   await page.clock.runFor(2_000)
+  // The page may refetch outdated groups by itself, but nothing else.
+  const refetched = page.waitForRequest('**/identity')
   await page.getByRole('button', { name: 'Retry now' }).click()
   await page.clock.runFor(3_000)
+  await refetched
   await banner.waitFor({ state: 'detached' })
 })

@@ -74,7 +74,7 @@ async function visit(crowded: CrowdedServer, crowd: Crowd): Promise<Figures> {
 
 async function searchTime(page: Page, url: string, { silences }: Crowd): Promise<number> {
   await page.goto(`${url}/#/silences`)
-  await page.getByText(new RegExp(`^(current|active) ${silences.toLocaleString('en')}$`)).waitFor()
+  await page.getByText(new RegExp(`^(current|active) ${silences.toLocaleString('en')}$`, 'i')).waitFor()
   return searchForOne(page, `retired-backend-${silences - 1}`)
 }
 

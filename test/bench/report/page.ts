@@ -194,7 +194,7 @@ function method({ circumstances, scenarios }: BenchResult): string {
   const { date, processor, cores, memory, system, node, tocsin, alertmanager } = circumstances
   return `## Method
 
-All figures are from one run of \`npm run bench -- --write\` on ${date}: Tocsin ${tocsin} on Node.js ${node}, and Alertmanager ${alertmanager}, on ${processor} with ${cores} cores and
+All figures were measured with \`npm run bench\` on ${date}: Tocsin ${tocsin} on Node.js ${node}, and Alertmanager ${alertmanager}, on ${processor} with ${cores} cores and
 ${figure(memory / 2 ** 30)} GiB, under ${system.split(' ')[0]}. \`npm run bench -- SCENARIO\` repeats one scenario.
 
 The servers are measured over HTTP, in turn, with their defaults, the same configuration and the same requests. The load, the server and the webhook share the cores.

@@ -16,7 +16,7 @@ RUN npm run build
 RUN find dist \( -name '*.map' -o -name '*.node' ! -name "linux-$(node -p process.arch).node" \) -delete
 COPY bin /app/bin
 COPY scripts/health-check.mjs /app/scripts/
-COPY LICENSE package.json /app/
+COPY LICENSE NOTICE package.json /app/
 COPY config/alertmanager.schema.json config/alertmanager.yml /app/config/
 COPY docs/reference/openapi.gen.json /app/docs/reference/
 # Files keep the permissions that they have in the clone, which depend on its owner's umask.

@@ -184,3 +184,9 @@ function completed(block: string): string {
   const missing = [...new Set(named.length > 0 ? named : ['somebody'])].map((name) => `{ name: ${name} }`)
   return block + route + (/^receivers:/m.test(block) ? '' : `receivers: [${missing}]\n`)
 }
+
+test('the files that NOTICE names exist', () => {
+  const paths = read('NOTICE').match(/(?<=^ {2})\S+$/gm) ?? []
+  expect(paths).toContain('src/platform/template/defaults')
+  expect(paths.filter((path) => !existsSync(join(project, path)))).toEqual([])
+})

@@ -2,7 +2,7 @@
 // installs.
 
 import { execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { appendFileSync, cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { architecture, project, version } from './installation.ts'
 
@@ -24,6 +24,7 @@ export function buildDebianPackage(path: string, installation: string, root: str
   // /usr/bin/amtool belongs to Debian's package of Alertmanager, which stays installed during a move.
   symlinkSync('../lib/tocsin/bin/tocsin', place('usr/bin/tocsin'))
   cpSync(join(import.meta.dirname, 'debian-files'), root, { recursive: true })
+  appendFileSync(place('usr/share/doc/tocsin/copyright'), `\n${readFileSync(join(project, 'NOTICE'), 'utf8')}`)
   cpSync(join(project, 'config/alertmanager.yml'), place('etc/tocsin/alertmanager.yml'))
   writeFileSync(
     place('usr/share/doc/tocsin/changelog.gz'),

@@ -16,6 +16,7 @@ import { installGuide } from './install-guide.ts'
 
 const project = join(import.meta.dirname, '../..')
 const { version } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'))
+const notice = readFileSync(join(project, 'NOTICE'), 'utf8')
 
 /** A user's environment: the system's Node.js, which may be too old for Tocsin, and nothing of an outer `npm test`. */
 const ofUser = [
@@ -100,7 +101,8 @@ describe('the tarball of npm', () => {
       .replaceAll(/^package\//gm, '')
       .split('\n')
     const wanted =
-      /^(?:bin\/tocsin|dist\/(?:[^/]*\.js|package\.json|(?:licenses|ui|node_modules\/better-sqlite3)\/.*)|docs\/.*|config\/.*|(?:README(?:\.zh-CN)?|SECURITY|CHANGELOG)\.md|LICENSE|package\.json)$/
+      /^(?:bin\/tocsin|dist\/(?:[^/]*\.js|package\.json|(?:licenses|ui|node_modules\/better-sqlite3)\/.*)|docs\/.*|config\/.*|(?:README(?:\.zh-CN)?|SECURITY|CHANGELOG)\.md|LICENSE|NOTICE|package\.json)$/
+    expect(paths).toContain('NOTICE')
     expect(paths.filter((path) => !wanted.test(path))).toEqual([])
     expect(paths.filter((path) => /\.test\.|\.map$|\/\.built/.test(path))).toEqual([])
   })
@@ -224,6 +226,7 @@ describe('npm run release', () => {
     const cwd = folder('with space')
     await succeed(['tar', '-xzf', released('*.tar.gz'), '--strip-components=1'], cwd)
     expect(readFileSync(join(cwd, 'dist/licenses/node.txt'), 'utf8')).toBe('from the mirror')
+    expect(readFileSync(join(cwd, 'NOTICE'), 'utf8')).toBe(notice)
     await takesAnAlert([...withoutNode, join(cwd, 'alertmanager')])
     expect(await succeed([...withoutNode, './amtool', 'check-config', 'alertmanager.yml'], cwd)).toContain('SUCCESS')
 
@@ -236,6 +239,7 @@ describe('npm run release', () => {
 
   test('the Debian package, unpacked', async () => {
     await succeed(['dpkg-deb', '--extract', released('*.deb'), folder('deb')])
+    expect(readFileSync(join(folder('deb'), 'usr/share/doc/tocsin/copyright'), 'utf8')).toContain(notice)
     await takesAnAlert([...withoutNode, join(folder('deb'), 'usr/bin/tocsin')])
   })
 

@@ -1,6 +1,9 @@
 // Finds out which members no longer answer. In each interval, this member pings another one. If no answer arrives, it
 // asks further members to ping that member, and tries a TCP connection itself. Only if all of this fails does it
 // suspect the member.
+//
+// Contains code derived from hashicorp/memberlist, Copyright IBM Corp. 2013, 2026: see NOTICE.
+// SPDX-License-Identifier: MPL-2.0
 
 import type { Duration } from '../../model/time/instant.ts'
 import { type Clock, every, type Timer } from '../../platform/event-loop/clock.ts'

@@ -7,6 +7,9 @@
 //
 // In addition, a member that restarts under its name at another address takes over as soon as the former address is
 // suspect. memberlist waits for the next exchange of the state, and until then, the member would notify on its own.
+//
+// Contains code derived from hashicorp/memberlist, Copyright IBM Corp. 2013, 2026: see NOTICE.
+// SPDX-License-Identifier: MPL-2.0
 
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'

@@ -1,6 +1,9 @@
 // A member of a cluster that speaks the protocol of hashicorp/memberlist, which all Alertmanagers speak. It knows the
 // other members, spreads messages among them by gossip, and exchanges the whole state with one of them from time to
 // time.
+//
+// Contains code derived from hashicorp/memberlist, Copyright IBM Corp. 2013, 2026: see NOTICE.
+// SPDX-License-Identifier: MPL-2.0
 
 import type { Duplex } from 'node:stream'
 import type { Duration } from '../../model/time/instant.ts'

@@ -241,12 +241,16 @@ describe('the write-ahead log of a killed process', () => {
     expect(directory.events).toEqual([])
   })
 
-  it.each([
-    { survives: 'process crash' as const, bootId: undefined },
-    { survives: 'power loss' as const, bootId: 'an earlier one' },
-  ])('is damaged if it has such a gap, and no power loss explains it: $survives', async ({ survives, bootId }) => {
-    await leaveGap(survives)
-    if (bootId !== undefined) writeFileSync(directory.file('boot-id'), bootId)
+  // Only Linux has a boot id. Elsewhere, every start may follow a power loss.
+  it('is damaged if it has such a gap, and the machine has not rebooted', { tags: ['linux'] }, async () => {
+    await leaveGap('process crash')
+    await using _storage = await directory.open()
+    expect(directory.events).toMatchObject([{ type: 'storage quarantined' }])
+  })
+
+  it('is damaged if it has such a gap after a reboot, although its commits have waited for the disk', async () => {
+    await leaveGap('power loss')
+    writeFileSync(directory.file('boot-id'), 'an earlier one')
     await using _storage = await directory.open()
     expect(directory.events).toMatchObject([{ type: 'storage quarantined' }])
   })

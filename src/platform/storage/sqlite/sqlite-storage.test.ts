@@ -84,7 +84,7 @@ describe('fsync', () => {
   it.each([
     { sync: 'interval' as const, expected: { 'silences.db': 1, 'alerts.db': 1 } },
     { sync: 'always' as const, expected: { 'silences.db': 1, 'alerts.db': 2 } },
-  ])('with --storage.sync=$sync', async ({ sync, expected }) => {
+  ])('with --storage.sync=$sync', { tags: ['linux'] }, async ({ sync, expected }) => {
     const pragma = vi.spyOn(Database.prototype, 'pragma')
     const synced = vi.spyOn(SqliteFile.prototype, 'sync')
     await using storage = await directory.open({ sync })

@@ -18,7 +18,7 @@ const oldestNode = [24, 5]
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
 if (major < (oldestNode[0] as number) || (major === oldestNode[0] && minor < (oldestNode[1] as number))) {
   process.stderr.write(
-    `tocsin: error: this is Node.js ${process.versions.node}, and ${oldestNode.join('.')} or newer is needed\n`,
+    `tocsin: error: this is Node.js ${process.versions.node}, and ${oldestNode.join('.')} or newer is needed. Run bin/tocsin instead, which looks for a newer one\n`,
   )
   process.exit(1)
 }

@@ -86,6 +86,13 @@ async function install(name: string, source: string): Promise<string> {
 
 test('the clone', () => takesAnAlert([...ofUser, join(project, 'bin/tocsin')]))
 
+test('dist/main.js on Node.js 20 names the command that works', async () => {
+  expect(await run([...withOldNode, 'node', join(project, 'dist/main.js')])).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/Node\.js 20.*Run bin\/tocsin/),
+  })
+})
+
 describe('the tarball of npm', () => {
   const tarball = () => join(scratch.path, `tocsin-${version}.tgz`)
   let installation: Promise<string> | undefined

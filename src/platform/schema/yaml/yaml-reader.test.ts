@@ -95,3 +95,8 @@ test('a file with errors on many lines is refused', bulk, () => {
   const text = `a:\n  b: [\n${'c,\n'.repeat(20_000)}`
   expect(readYaml(text).problems.length).toBeGreaterThan(0)
 })
+
+test('the hint for a key that is indented too little names the indentation', () => {
+  const { problems } = readYaml('receivers:\n  - name: a\n   webhook_configs: []\n')
+  expect(JSON.stringify(problems[0])).toContain('or correct the indentation')
+})

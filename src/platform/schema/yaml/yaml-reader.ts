@@ -243,7 +243,7 @@ const syntaxHints: Partial<Record<YAMLError['code'], string>> = {
   BAD_INDENT: 'Check the indentation of this line and the one before it.',
   BAD_SCALAR_START: 'Put the value in quotes.',
   BLOCK_IN_FLOW: 'Close the bracket or brace first.',
-  MISSING_CHAR: 'Add the missing colon, comma, quote or bracket before this position.',
+  MISSING_CHAR: 'Add the missing colon, comma, quote or bracket before this position, or correct the indentation.',
   MULTILINE_IMPLICIT_KEY: 'Is the colon missing, or is something left unclosed on the previous line?',
   TAB_AS_INDENT: 'Indent with spaces, not with tabs.',
   UNEXPECTED_TOKEN: 'If this is part of the value, put the value in quotes.',

@@ -64,7 +64,7 @@ export async function listen(server: ApiServer, options: ListenOptions): Promise
   await server.ready()
   const opened: Listener[] = []
   try {
-    for (const target of options.targets) opened.push(await openListener(server, target, options))
+    for (const target of withIpv6(options)) opened.push(await openListener(server, target, options))
   } catch (error) {
     await Promise.all(opened.map((listener) => listener.close(0)))
     throw error
@@ -75,6 +75,17 @@ export async function listen(server: ApiServer, options: ListenOptions): Promise
       await Promise.all(opened.map((listener) => listener.close(closeTimeout)))
     },
   }
+}
+
+/**
+ * Lets `0.0.0.0` include IPv6, as Go does, with two exceptions. Next to another address such as `[::1]`, the port would
+ * be in use. And a proxy that is trusted only as 127.0.0.1 would reach `localhost` from ::1, and be rejected.
+ */
+function withIpv6({ targets, webConfig }: ListenOptions): readonly ListenTarget[] {
+  const proxies = webConfig?.load().config.tocsin?.trustedProxy?.addresses
+  const trustsOnlyIpv4 = proxies?.every((address) => /^(?:::ffff:)?\d+\./i.test(address))
+  if (targets.length > 1 || trustsOnlyIpv4) return targets
+  return targets.map((each) => (each.kind === 'tcp' && each.host === '0.0.0.0' ? { ...each, host: undefined } : each))
 }
 
 async function openListener(server: ApiServer, target: ListenTarget, options: ListenOptions): Promise<Listener> {

@@ -17,7 +17,7 @@ import { resolveExternalURL, routePrefix } from './options/external-url.ts'
 import { type Features, readFeatures } from './options/features.ts'
 import { type ServerFlagValues, serverFlags } from './options/flag-table.ts'
 import { readKubernetesOptions } from './options/kubernetes-flags.ts'
-import { type ListenAddress, readListenAddresses, systemdSockets } from './options/listen-address.ts'
+import { type ListenAddress, readListenAddress, systemdSockets } from './options/listen-address.ts'
 
 export type { Features } from './options/features.ts'
 export type { ListenAddress } from './options/listen-address.ts'
@@ -227,7 +227,7 @@ function readHistoryOptions(flags: ServerFlagValues): Options['history'] {
 function readWebOptions(flags: ServerFlagValues, environment: Environment): WebOptions {
   const listenAddresses = flags['web.systemd-socket']
     ? systemdSockets(environment.variables, environment.pid)
-    : withFlagName('web.listen-address', () => readListenAddresses(flags['web.listen-address']))
+    : withFlagName('web.listen-address', () => flags['web.listen-address'].map(readListenAddress))
   const first = listenAddresses[0]
   const port = first?.kind === 'tcp' ? first.port : undefined
   const external = flags['web.external-url']

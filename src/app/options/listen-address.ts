@@ -10,18 +10,8 @@ export type ListenAddress =
   | { readonly kind: 'tcp'; readonly host: string | undefined; readonly port: number; readonly text: string }
   | { readonly kind: 'descriptor'; readonly descriptor: number; readonly text: string }
 
-/**
- * Parses the addresses to listen on. Throws a CommandLineError if one is invalid. As in Go, `0.0.0.0` includes IPv6,
- * but only if it is the only address: next to `[::1]`, the port would be in use.
- */
-export function readListenAddresses(texts: readonly string[]): readonly ListenAddress[] {
-  return texts
-    .map(readListenAddress)
-    .map((each) => (texts.length === 1 && each.host === '0.0.0.0' ? { ...each, host: undefined } : each))
-}
-
-/** Parses a host and a port like Go's net.SplitHostPort. */
-function readListenAddress(text: string): Extract<ListenAddress, { kind: 'tcp' }> {
+/** Parses a host and a port like Go's net.SplitHostPort. Throws a CommandLineError if they are invalid. */
+export function readListenAddress(text: string): ListenAddress {
   if (text.startsWith('vsock://')) throw new CommandLineError(`"${text}": vsock is not supported; listen on TCP`)
   const found = /^(?:\[([^[\]]*)\]|([^:[\]]*)):([^:]*)$/.exec(text)
   if (found === null) throw new CommandLineError(`"${text}": ${syntaxError(text)}`)

@@ -15,7 +15,6 @@ import { openSocksTunnel } from './proxy/socks.ts'
 import { correctResponseHeads } from './response-heads.ts'
 import { defaultPort } from './target.ts'
 import type { TlsConnectOptions } from './tls.ts'
-import { watchPings } from './watch-pings.ts'
 
 /**
  * After this time without traffic, in milliseconds, the kernel checks that the other side is still there. It is
@@ -52,7 +51,7 @@ export interface PendingConnection {
 
 /** Creates the function with which undici opens connections. It fails with explained errors. */
 export function createConnector(options: ConnectorOptions): buildConnector.connector {
-  const { clock, proxy, tls, http2, names, pending } = options
+  const { proxy, tls, http2, names, pending } = options
   const withServer = encryptWith({ ...tls, allowH2: http2, preferH2: http2 })
   const withProxy = encryptWith({ ...tls, allowH2: false })
 
@@ -76,8 +75,7 @@ export function createConnector(options: ConnectorOptions): buildConnector.conne
     open(target, connection).then(
       (socket) => {
         pending.delete(connection)
-        if (isHttp2(socket)) watchPings(socket, clock)
-        else correctResponseHeads(socket)
+        if (!isHttp2(socket)) correctResponseHeads(socket)
         callback(null, socket)
       },
       (error: Error) => {

@@ -8,7 +8,13 @@ import { createConnector, type PendingConnection } from './connector.ts'
 import type { HttpSettingNames } from './http-settings.ts'
 import type { ProxyServer } from './proxy/proxy.ts'
 import { type TlsMaterial, tlsConnectOptions } from './tls.ts'
-import { pingInterval } from './watch-pings.ts'
+
+/**
+ * How often an HTTP/2 connection is pinged, in milliseconds. undici closes the connection if a ping is still unanswered
+ * when the next is due. So a receiver may block this long without getting a duplicate, and a dead connection is
+ * replaced within twice this time.
+ */
+const pingInterval = 30_000
 
 /**
  * How long an idle connection stays open, in milliseconds. With a Keep-Alive header, the server can extend this to at

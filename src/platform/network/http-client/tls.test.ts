@@ -1,12 +1,10 @@
 import type { TLSSocket } from 'node:tls'
 import { afterEach, describe, expect, test } from 'vitest'
 import { HttpFixture, httpConfig } from '../../../../test/support/integrations/http-network.ts'
-import { ManualClock } from '../../../../test/support/manual-clock.ts'
 import { createCertificate } from '../../../../test/support/servers/certificates.ts'
 import type { TlsConfig } from '../../schema/http-client/tls.ts'
 import { Secret } from '../../schema/secret.ts'
 import { checkTls } from './tls.ts'
-import { pingInterval } from './watch-pings.ts'
 
 const authority = createCertificate({ name: 'authority' })
 const other = createCertificate({ name: 'other authority' })
@@ -161,24 +159,6 @@ describe('HTTP/2', () => {
     })
     if (spoken === '2.0') expect(target.connections).toBe(1)
   })
-})
-
-test('an HTTP/2 connection whose peer is silent is given up', async () => {
-  const clock = new ManualClock()
-  const target = await fixture.serve((seen, response) => seen.url !== '/silent' && response.end('x'), {
-    tls: server,
-    http2: true,
-  })
-  const send = fixture.connect({ enableHttp2: true, tlsConfig: tlsConfig({ ca: authority.cert }) }, { clock })
-  expect(await send(target.url)).toMatchObject({ status: 200 })
-  const silent = send(`${target.url}/silent`)
-  await expect.poll(() => target.requests.length).toBe(2)
-  // undici uses the real time instead of `clock`. No ping is due during this test, so the server has nothing to reply
-  // to.
-  for (let interval = 0; interval < 4; interval++) await clock.advance(pingInterval)
-  expect(await silent).toHaveProperty('error')
-  expect(await send(target.url)).toMatchObject({ status: 200 })
-  expect(target.connections).toBe(2)
 })
 
 describe('at start', () => {

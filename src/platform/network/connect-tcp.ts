@@ -25,7 +25,7 @@ export interface TcpTarget {
 
 /** A connection that is being opened. */
 export interface OpeningSocket {
-  /** Rejects if all addresses fail, after `connectTimeout`, or when the signal aborts. */
+  /** Rejects if the lookup or all addresses fail, `connectTimeout` after the lookup, or when the signal aborts. */
   readonly socket: Promise<Socket>
   /** Returns what the connection waits for. */
   readonly step: () => Step
@@ -36,9 +36,9 @@ export function connectTcp({ host, port, clock, lookup = systemLookup, settings,
   const { promise, resolve, reject } = Promise.withResolvers<Socket>()
   const attempts = new Set<Socket>()
   const errors: Error[] = []
-  const deadline = clock.at(clock.now() + connectTimeout, () => finish(timeoutError(step())))
   const abort = (): void => signal && finish(abortError(signal, step()))
   let untried: string[] | undefined
+  let deadline: Timer | undefined
   let next: Timer | undefined
   let isFinished = false
 
@@ -50,7 +50,7 @@ export function connectTcp({ host, port, clock, lookup = systemLookup, settings,
 
   function finish(outcome: Socket | Error): void {
     isFinished = true
-    deadline.cancel()
+    deadline?.cancel()
     next?.cancel()
     signal?.removeEventListener('abort', abort)
     for (const socket of attempts) if (socket !== outcome) socket.destroy()
@@ -78,7 +78,9 @@ export function connectTcp({ host, port, clock, lookup = systemLookup, settings,
 
   function begin(error: Error | null, found: string | readonly LookupAddress[]): void {
     if (error !== null) finish(error)
-    else {
+    else if (!isFinished) {
+      // The lookup has its own time limits. Counting it here would fail every attempt while DNS takes 11 s.
+      deadline = clock.at(clock.now() + connectTimeout, () => finish(timeoutError(step())))
       untried = typeof found === 'string' ? [found] : alternateFamilies(found)
       tryNext()
     }

@@ -1,6 +1,6 @@
 // The production HTTP client against servers on loopback. Everything that a test opens is closed at its end.
 
-import { type Clock, SystemClock } from '../../../src/platform/event-loop/clock.ts'
+import { SystemClock } from '../../../src/platform/event-loop/clock.ts'
 import { HttpNetwork } from '../../../src/platform/network/http-client/http-network.ts'
 import type { HttpFailure, HttpRequest, HttpResponse } from '../../../src/platform/network/network.ts'
 import { initialValues } from '../../../src/platform/schema/fields/object.ts'
@@ -40,13 +40,9 @@ export class HttpFixture {
   /** A client with its own connections, for one http_config. */
   connect(
     http: Partial<HttpClientConfig> = {},
-    options: { readonly clock?: Clock; readonly environment?: Readonly<Record<string, string>> } = {},
+    options: Partial<ConstructorParameters<typeof HttpNetwork>[0]> = {},
   ): SendRequest {
-    const network = new HttpNetwork({
-      clock: options.clock ?? new SystemClock(),
-      version: '1.2.3',
-      environment: options.environment ?? {},
-    })
+    const network = new HttpNetwork({ clock: new SystemClock(), version: '1.2.3', environment: {}, ...options })
     const holder = {}
     this.#opened.push(() => network.release(holder))
     const config = httpConfig(http)

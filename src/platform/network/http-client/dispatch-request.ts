@@ -68,9 +68,11 @@ class ResponseCollector implements Dispatcher.DispatchHandler {
   }
 
   onRequestStart(controller: Dispatcher.DispatchController): void {
-    this.#controller = controller
     const { signal } = this.#options
-    if (signal.aborted) controller.abort(asError(signal.reason))
+    // `controller.abort` would also close the connection. If connecting takes longer than a webhook's `timeout`, only
+    // this connection lets the retry succeed.
+    if (signal.aborted) throw asError(signal.reason)
+    this.#controller = controller
   }
 
   /**

@@ -12,6 +12,7 @@ import { createServer as createHttpsServer } from 'node:https'
 import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
 import type { Clock } from '../../platform/event-loop/clock.ts'
+import { setServerContext } from '../../platform/network/set-server-context.ts'
 import type { HttpLimits } from '../http-limits.ts'
 import { acceptsClient, asksForCertificate } from './tls.ts'
 import type { WebConfigFile } from './web-config-file.ts'
@@ -38,7 +39,6 @@ export function createSecureServer({
 }: SecureServerOptions): HttpServer | Http2SecureServer {
   let current = webConfig.load()
   const tlsOptions = {
-    ...current.tls,
     handshakeTimeout: limits.headersTimeout,
     requestCert: asksForCertificate(current.config.tlsServerConfig),
     // `acceptsClient` checks client certificates instead, because Node.js supports only two of the six values of
@@ -48,6 +48,7 @@ export function createSecureServer({
   const secure = current.config.httpServerConfig.http2
     ? createServerWithHttp2(tlsOptions, { routing, limits, clock })
     : createHttpsServer({ ...limits, ...tlsOptions }, routing)
+  setServerContext(secure, current.tls ?? {})
   // Loads the web configuration again if it has changed. This listener must run before the server's own, which starts
   // the TLS handshake.
   secure.prependListener('connection', () => {
@@ -56,7 +57,7 @@ export function createSecureServer({
     current = latest
     if (latest.tls === undefined) return
     try {
-      secure.setSecureContext(latest.tls)
+      setServerContext(secure, latest.tls)
     } catch (error) {
       webConfig.refuse(error)
     }

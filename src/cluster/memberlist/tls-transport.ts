@@ -13,6 +13,7 @@ import { ProtobufMessage } from '../../formats/delimited-protobuf.ts'
 import { joinHostPort } from '../../formats/go/host-port.ts'
 import { bytesField, numberField } from '../../formats/protobuf-writer.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
+import { setServerContext } from '../../platform/network/set-server-context.ts'
 import { type MemberAddress, ProtocolError } from './message.ts'
 import type { Transport, TransportHandlers } from './transport.ts'
 
@@ -63,7 +64,6 @@ export async function openTlsTransport(
     socket.once('close', () => sockets.delete(socket))
   }
   const server = createServer({
-    ...tls.serverOptions(),
     requestCert: tls.requestsCertificate,
     // Node.js lets every client connect, whatever its certificate. `acceptsClient` then decides which connections are
     // used.
@@ -71,13 +71,14 @@ export async function openTlsTransport(
     // Clients without a certificate must not occupy the connections for long.
     handshakeTimeout: connectTimeout,
   })
+  setServerContext(server, tls.serverOptions())
   server.maxConnections = maxConnections
   // This listener must run before the server's own, which starts the handshake.
   server.prependListener('connection', (socket: Socket) => {
     // The server cannot close while a client has not finished its handshake.
     track(socket)
     try {
-      server.setSecureContext(tls.serverOptions())
+      setServerContext(server, tls.serverOptions())
     } catch {
       // The certificate files may be unusable while they are being renewed. The previous certificate is used until
       // then.

@@ -23,6 +23,8 @@ interface CertificateOptions {
   readonly rsaBits?: number
   /** The last year in which it is valid. */
   readonly lastYear?: number
+  /** Limits the extended key usage to serverAuth. */
+  readonly isOnlyForServers?: boolean
 }
 
 /** Valid from 2020 to 2049, unless it has a `lastYear`. */
@@ -62,6 +64,9 @@ function extensions(options: CertificateOptions): Buffer[] {
       octets(sequence(...(isAuthority ? [tagged(0x01, Buffer.from([0xff]))] : []))),
     ),
   ]
+  const extendedKeyUsage = oid('551d25')
+  const serverAuth = oid('2b06010505070301')
+  if (options.isOnlyForServers) all.push(sequence(extendedKeyUsage, octets(sequence(serverAuth))))
   if (options.for === undefined) return all
   const names = options.for.map((name) =>
     isIPv4(name) ? tagged(0x87, Buffer.from(name.split('.').map(Number))) : tagged(0x82, Buffer.from(name)),

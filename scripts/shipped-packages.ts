@@ -27,12 +27,17 @@ const adaptations: readonly Adaptation[] = [
   })),
   // It takes a native library for checksums if one happens to be installed. Tests are to run what users get.
   { file: '@platformatic/kafka/dist/protocol/crc32c.js', from: "require('@node-rs/crc32')", to: 'null' },
-  // It sends an IP address as the name of a server, which Node.js 26 refuses. The certificate is checked for `host` all
-  // the same.
+  // These two send the host as the name of a server, and have no option for the rules of `serverNameOption`. The
+  // certificate is checked for `host` all the same.
+  {
+    file: '@platformatic/kafka/dist/network/connection.js',
+    from: 'connectionOptions.servername = host;',
+    to: "connectionOptions.servername = host.replace(/[.]$/, '');",
+  },
   {
     file: '@grpc/grpc-js/build/src/channel-credentials.js',
     from: 'connectionOptions.servername = remoteHost;',
-    to: "if (require('net').isIP(remoteHost) === 0) connectionOptions.servername = remoteHost;",
+    to: "if (require('net').isIP(remoteHost) === 0) connectionOptions.servername = remoteHost.replace(/[.]$/, '');",
   },
   // The bundler does not follow a `require` that is made at run time.
   {

@@ -10,6 +10,7 @@ import type { ConnectionOptions } from 'node:tls'
 import type { Redis, RedisOptions } from 'ioredis'
 import type { HostPort } from '../../formats/go/host-port.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
+import { serverNameOption } from '../../platform/network/server-name-option.ts'
 import { SentinelList } from './sentinel-list.ts'
 
 export interface RedisAddress {
@@ -203,7 +204,7 @@ function withServerName(tls: ConnectionOptions, { address, server }: ClientOptio
   const { checkServerIdentity } = process.getBuiltinModule('node:tls')
   return {
     ...tls,
-    ...(server !== undefined && isIP(server.host) === 0 && { servername: server.host }),
+    ...(server !== undefined && serverNameOption(server.host)),
     checkServerIdentity: (host, certificate) =>
       isIP(host) !== 0 && address.hosts.some((named) => checkServerIdentity(named.host, certificate) === undefined)
         ? undefined

@@ -10,6 +10,7 @@ import type { KubeConfig } from '@kubernetes/client-node/dist/config.js'
 import { isJsonObject } from '../../formats/go/json-object.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
+import { serverNameOption } from '../../platform/network/server-name-option.ts'
 import { type KubernetesApi, KubernetesError, type WatchEvent, watchSeconds } from './kubernetes-api.ts'
 
 const requestTimeout: Duration = 15 * second
@@ -91,9 +92,10 @@ class KubernetesClient implements KubernetesApi {
     await this.#config.applyToHTTPSOptions(options)
     // The library creates an agent for each request, which costs a TLS handshake. The default agent reuses connections.
     if (!this.#config.getCurrentCluster()?.proxyUrl) options.agent = undefined
+    const name = serverNameOption(options.servername ?? new URL(this.#server).hostname)
     const send = this.#server.startsWith('https:') ? requestHttps : requestHttp
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      const request = send(this.#server + path, { ...options, signal: this.#closed.signal }, resolve)
+      const request = send(this.#server + path, { ...options, ...name, signal: this.#closed.signal }, resolve)
       const deadline = this.#clock.at(this.#clock.now() + timeout, () =>
         request.destroy(new Error('the API server does not respond')),
       )

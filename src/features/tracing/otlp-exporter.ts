@@ -25,6 +25,7 @@ import { encodeHeader } from '../../platform/network/http-client/headers.ts'
 import { createProxyChooser } from '../../platform/network/http-client/proxy/proxy.ts'
 import { parseTarget } from '../../platform/network/http-client/target.ts'
 import { checkTls, readTlsMaterial, tlsConnectOptions } from '../../platform/network/http-client/tls.ts'
+import { serverNameOption } from '../../platform/network/server-name-option.ts'
 import type { Span, SpanOptions, TraceExporter } from './span.ts'
 
 export interface OtlpExporterOptions {
@@ -102,7 +103,12 @@ async function createExporter(config: TracingConfig): Promise<SpanExporter> {
   if (clientType === 'http') {
     const { OTLPTraceExporter } = await import('@opentelemetry/exporter-trace-otlp-proto')
     const url = `${insecure ? 'http' : 'https'}://${endpoint}/v1/traces`
-    const httpAgentOptions = { keepAlive: true, ...tls, ...proxyOptions(url) }
+    const httpAgentOptions = {
+      keepAlive: true,
+      ...serverNameOption(parseTarget(url).hostname),
+      ...tls,
+      ...proxyOptions(url),
+    }
     return new OTLPTraceExporter({ ...common, url, headers, httpAgentOptions })
   }
   const [base, { credentials, Metadata }] = await Promise.all([

@@ -20,6 +20,7 @@ test.each(['', '0', '65536', '1e3', '-1', 'mail', 'constructor'])('%j is not a p
 
 test.each([
   ['mail', {}, { host: 'mail', servername: 'mail' }],
+  ['mail.', {}, { host: 'mail.', servername: 'mail' }],
   ['127.0.0.1', {}, { host: '127.0.0.1' }],
   ['::1', {}, { host: '::1' }],
   ['mail', { servername: 'other' }, { host: 'mail', servername: 'other' }],

@@ -1,11 +1,12 @@
 // Opens connections to mail servers, either with plain TCP or with implicit TLS.
 
 import { once } from 'node:events'
-import { isIP, type Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { type ConnectionOptions, connect as connectTls } from 'node:tls'
 import { connectTcp, type TcpTarget } from '../../platform/network/connect-tcp.ts'
 import { abortError, handshakeStep, timeoutError } from '../../platform/network/connection-step.ts'
 import { connectTimeout } from '../../platform/network/network.ts'
+import { serverNameOption } from '../../platform/network/server-name-option.ts'
 import { portNumber } from './port-number.ts'
 
 /**
@@ -14,7 +15,7 @@ import { portNumber } from './port-number.ts'
  */
 export function tlsOptionsFor(host: string, options: ConnectionOptions): ConnectionOptions {
   // SNI does not allow IP addresses. If the host is one, Node verifies the certificate against `host`.
-  return { host, ...(isIP(host) === 0 ? { servername: host } : {}), ...options }
+  return { host, ...serverNameOption(host), ...options }
 }
 
 interface SocketOptions extends Omit<TcpTarget, 'port'> {

@@ -8,6 +8,7 @@ import { connectTcp } from '../connect-tcp.ts'
 import { type ConnectionSettings, ExplainedError, explainConnectionFailure } from '../connection-failure.ts'
 import { handshakeStep, type Step, timeoutError } from '../connection-step.ts'
 import { connectTimeout } from '../network.ts'
+import { serverNameOption } from '../server-name-option.ts'
 import { basicAuthorization, encodeHeaders } from './headers.ts'
 import { type HttpSettingNames, proxySettings, serverSettings } from './http-settings.ts'
 import type { ProxyServer } from './proxy/proxy.ts'
@@ -103,13 +104,11 @@ type Encrypt = (socket: Socket, server: buildConnector.Options) => Promise<Socke
 /** undici's connector negotiates HTTP/2, and resumes TLS sessions. */
 function encryptWith(options: TlsConnectOptions & buildConnector.BuildOptions): Encrypt {
   const connect = buildConnector({ ...options, timeout: connectTimeout })
-  const name = options.servername === undefined ? {} : { servername: options.servername }
   return (httpSocket, server) =>
-    new Promise((resolve, reject) =>
-      connect({ ...server, ...name, httpSocket }, (error, socket) =>
-        error === null ? resolve(socket) : reject(error),
-      ),
-    )
+    new Promise((resolve, reject) => {
+      const name = serverNameOption(options.servername || server.servername || server.hostname)
+      connect({ ...server, ...name, httpSocket }, (error, socket) => (error === null ? resolve(socket) : reject(error)))
+    })
 }
 
 function explained(

@@ -8,6 +8,7 @@ import { isIP } from 'node:net'
 import type { ConnectionOptions, SecureVersion } from 'node:tls'
 import type { TlsConfig } from '../../schema/http-client/tls.ts'
 import { fileProblem } from '../file-problem.ts'
+import { serverNameOption } from '../server-name-option.ts'
 import { isCertificate, splitCertificates } from './system-authorities.ts'
 
 /** Certificates and key in PEM format. Members that are not configured are ''. */
@@ -105,7 +106,7 @@ export function tlsConnectOptions(tls: TlsConfig | undefined, material: TlsMater
  * `servername`.
  */
 function nameOptions(serverName: string): NameOptions {
-  if (isIP(serverName) === 0) return serverName === '' ? {} : { servername: serverName }
+  if (isIP(serverName) === 0) return serverNameOption(serverName)
   return {
     checkServerIdentity: (_, certificate) =>
       process.getBuiltinModule('node:tls').checkServerIdentity(serverName, certificate),

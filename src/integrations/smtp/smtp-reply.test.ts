@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest'
-import { isBlocked, parseReply } from './smtp-reply.ts'
+import { isBlocked, isPermanent, parseReply } from './smtp-reply.ts'
 
 test.each([
   ['554 5.7.1 Service unavailable; Client host [192.0.2.1] blocked using zen.spamhaus.org', true],
   ['550 5.7.606 Access denied, banned sending IP [192.0.2.1]', true],
   ['554 mail.example.org: you are blacklisted', true],
   ['550 5.7.1 Mail from 192.0.2.1 refused, see our DNSBL', true],
+  ['554 Your IP is blocked, try again later', false],
   ['421 4.7.0 Your IP is blocked for now', false],
   ['550 5.1.1 <blocked@example.org>: Recipient address rejected: User unknown', false],
   ['554 5.7.1 <ops@blockchain.example>: Relay access denied', false],
@@ -16,4 +17,20 @@ test.each([
   ['530 5.7.0 Client blocked: authentication required', false],
 ])('whether "%s" blocks this machine', (text, expected) => {
   expect(isBlocked(parseReply(text))).toBe(expected)
+})
+
+test.each([
+  ['550 Connection frequency limited', false],
+  ['554 5.7.1 Too many messages from this sender', false],
+  ['550 too many mails', false],
+  ['550 5.7.0 Too many emails per second', false],
+  ['550-5.2.1 The user gets mail too quickly. Please try\n550 5.2.1 again later', false],
+  ['552 5.5.3 Too many recipients', false],
+  ['450 greylisted', false],
+  ['550 5.1.1 User unknown. Check the address and try again', true],
+  ['552 5.3.4 Message size exceeds fixed limit', true],
+  ['554 5.4.6 Too many hops', true],
+  ['554 5.4.6 Too many mailboxes in the alias', true],
+])('whether %j is permanent', (text, expected) => {
+  expect(isPermanent(parseReply(text))).toBe(expected)
 })

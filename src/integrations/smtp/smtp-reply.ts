@@ -13,19 +13,23 @@ export function parseReply(response: string): SmtpReply {
 
 /**
  * Whether the same command would fail again, which a 5xx says (RFC 5321, 4.2.1). But some servers use 552 for too many
- * recipients (4.5.3.1.10).
+ * recipients (4.5.3.1.10), or report a rate limit as `550 Connection frequency limited`.
  */
 export function isPermanent({ status, text }: SmtpReply): boolean {
-  return status >= 500 && !(status === 552 && /\b5\.5\.3\b|too many recipients/i.test(text))
+  if (status < 500 || (status === 552 && /\b5\.5\.3\b|too many recipients/i.test(text))) return false
+  // Each line of a long reply repeats the codes, even in the middle of a sentence.
+  const words = text.replace(/ 5\d\d[ -](?:5\.\d+\.\d+ +)?/g, ' ')
+  return !/frequency limit|too many (?:messages|(?:e-?)?mails)|try again later/i.test(words)
 }
 
 /**
  * Whether the server refuses this machine for good, as in `554 Client host [192.0.2.1] blocked`. A blocked sender,
  * recipient or attachment is another matter, and so is the unknown user `block@example.org`.
  */
-export function isBlocked({ status, text }: SmtpReply): boolean {
-  const words = text.replace(/\S{1,64}@\S*/g, '')
-  if (status < 500 || /\b(?:content|attachment|urls?|account|mailbox|authenticat\w+)\b/i.test(words)) return false
+export function isBlocked(reply: SmtpReply): boolean {
+  if (!isPermanent(reply)) return false
+  const words = reply.text.replace(/\S{1,64}@\S*/g, '')
+  if (/\b(?:content|attachment|urls?|account|mailbox|authenticat\w+)\b/i.test(words)) return false
   const namesList = /\b(?:(?:block|black|deny)[ -]?list|spamhaus|spamcop|rbl\b|dnsbl\b)/i.test(words)
   if (!namesList && !/\b(?:blocked|banned|poor reputation)\b/i.test(words)) return false
   const namesMachine = /\b(?:client|host|ip|network|\d{1,3}(?:\.\d{1,3}){3})\b/i.test(words)

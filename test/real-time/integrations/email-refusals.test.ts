@@ -154,6 +154,15 @@ describe('refused recipients', () => {
   })
 })
 
+test.each(['MAIL', 'RCPT', 'DATA', '.'])('a rate limit with status 550 in the reply to %s is retried', async (verb) => {
+  await using peer = await smtpPeer({ replies: { [verb]: ['550 Connection frequency limited'] } })
+  expect(await connect({ smarthost: `127.0.0.1:${peer.port}` }).send()).toMatchObject({
+    sent: false,
+    retry: true,
+    error: expect.stringContaining('give the receiver a rate_limit'),
+  })
+})
+
 describe('sessions', () => {
   test('a refused recipient costs no login', async () => {
     let logins = 0

@@ -66,7 +66,7 @@ function tryOpen(options: OpenOptions): Database.Database | undefined {
 function configure(database: Database.Database, { path, file, isSynced, recovery, prepare }: OpenOptions): void {
   // This setting only affects a new file. An existing file keeps its page size.
   database.pragma(`page_size = ${file.pageSize}`)
-  // The exclusive lock makes a second process fail at once. With this lock, SQLite also needs no shared memory, which
+  // The exclusive lock keeps a second process out. With this lock, SQLite also needs no shared memory, which
   // network disks do not support.
   database.pragma('locking_mode = EXCLUSIVE')
   database.pragma('journal_mode = WAL')

@@ -19,9 +19,10 @@ import { isWholeCopy } from './whole-copy.ts'
 
 /**
  * How long Tocsin waits at its start for a previous process to release the file, in milliseconds. The previous process
- * may still be shutting down. When Tocsin opens the file again later, it does not wait.
+ * may still be shutting down, which takes over five seconds if a receiver hangs. When Tocsin opens the file again
+ * later, it does not wait.
  */
-export const lockTimeoutAtStart = 1000
+export const lockTimeoutAtStart = 8000
 
 export interface SqliteFileOptions {
   readonly path: string

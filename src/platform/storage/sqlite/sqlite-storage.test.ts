@@ -111,7 +111,7 @@ describe('fsync', () => {
 })
 
 describe('a directory that is in use', () => {
-  it('is refused within one process', async () => {
+  it('is refused within one process', bulk, async () => {
     await using _storage = await directory.open()
     await expect(directory.open()).rejects.toMatchObject({
       code: 'in use',

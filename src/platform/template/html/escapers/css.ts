@@ -20,7 +20,7 @@ export function escapeCss({ text }: Content): string {
 export function filterCssValue({ text, type }: Content): string {
   if (type === 'css') return text
   const value = decodeCss(text)
-  if (/[\0"'()/;@[\\\]`{}]|--/.test(value)) return unsafePlaceholder
+  if (/[\0"'()/;<>@[\\\]`{}]|--/.test(value)) return unsafePlaceholder
   const names = value.replace(/\W/g, '').toLowerCase()
   return /expression|mozbinding/.test(names) ? unsafePlaceholder : value
 }

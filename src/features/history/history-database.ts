@@ -7,6 +7,7 @@ import Database from 'better-sqlite3'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { withoutTermination } from '../../platform/event-loop/workers/termination-guard.ts'
+import { ignoreUnsupported } from '../../platform/optional-file-calls.ts'
 import { indexText } from './full-text.ts'
 import { emptyBacklog } from './history-backlog.ts'
 import type {
@@ -124,8 +125,12 @@ export class HistoryDatabase implements Disposable {
     if (isTooLarge() && this.#database.pragma('auto_vacuum', { simple: true }) === 0) {
       // The file is from an earlier version. Rewriting it takes room for a temporary copy, and for another one in the
       // write-ahead log.
-      const { bavail, bsize } = statfsSync(this.#database.name)
-      if (bavail * bsize > 3 * this.status.size) this.#database.exec('VACUUM')
+      try {
+        const { bavail, bsize } = statfsSync(this.#database.name)
+        if (bavail * bsize > 3 * this.status.size) this.#database.exec('VACUUM')
+      } catch (error) {
+        ignoreUnsupported(error)
+      }
     } else {
       while (isTooLarge()) {
         this.#database.pragma(`incremental_vacuum(${this.#transactionSize})`)

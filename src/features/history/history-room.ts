@@ -1,8 +1,8 @@
 // How much of its volume the history may take. It gives way to silences and alerts, which share the volume and matter
 // more.
 
-import { statfs } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { volumeSpace } from '../../platform/optional-file-calls.ts'
 import type { HistoryFile } from './history-entry.ts'
 
 const mebibyte = 1024 * 1024
@@ -28,10 +28,7 @@ export interface Room {
 
 /** @param used the bytes that the history's files have now */
 export async function findRoom({ path, maxSize }: HistoryFile, used: number): Promise<Room> {
-  const { bsize, blocks, bavail } = await statfs(dirname(path))
-  // Some network file systems report no size.
-  if (blocks === 0) return { limit: maxSize, isExhausted: false }
-  const free = bavail * bsize
-  const reserve = Math.min(maxReserve, (blocks * bsize) / 2)
+  const { total, free } = await volumeSpace(dirname(path))
+  const reserve = Math.min(maxReserve, total / 2)
   return { limit: Math.min(maxSize, Math.max(minLimit, used + free - reserve)), isExhausted: free < reserve / 4 }
 }

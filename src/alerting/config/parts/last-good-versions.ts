@@ -2,9 +2,10 @@
 // rows linger and which are copied for troubleshooting. Each is a file that only the server's user can read.
 
 import { hash } from 'node:crypto'
-import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { syncDirectory } from '../../../platform/optional-file-calls.ts'
 import type { Problem } from '../../../platform/schema/config-error.ts'
 import { newerFormatError } from '../../../platform/storage/storage-error.ts'
 import { type PartVersion, problemIn } from './part.ts'
@@ -79,8 +80,7 @@ export class LastGoodVersions {
         this.#onDisk.set(file, version)
       }
     }
-    await using directory = await open(this.#directory)
-    await directory.sync()
+    await syncDirectory(this.#directory)
   }
 }
 

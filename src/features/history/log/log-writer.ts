@@ -3,6 +3,7 @@
 import { open, readdir, readFile, stat, utimes } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { ChangeQueue } from '../../../platform/event-loop/change-queue.ts'
+import { ignoreUnsupported, syncDirectory } from '../../../platform/optional-file-calls.ts'
 import type { EncodedBatch } from '../history-entry.ts'
 import { encodeFrame, framesIn, logFile, logFilesAmong } from './log-format.ts'
 
@@ -83,7 +84,8 @@ export class LogWriter {
     this.#files = this.#files.filter(({ path }) => !paths.includes(path))
     if (this.#current === undefined) return
     const { mtimeMs } = await stat(this.#database)
-    await utimes(this.#current.path, (mtimeMs + 1) / 1000, (mtimeMs + 1) / 1000)
+    // Without the new time, the next start merely opens the database.
+    await utimes(this.#current.path, (mtimeMs + 1) / 1000, (mtimeMs + 1) / 1000).catch(ignoreUnsupported)
   }
 
   /** After a failure, the same name is tried again. */
@@ -93,8 +95,7 @@ export class LogWriter {
       file,
       await encodeFrame({ firstId: this.lastId + 1, entryCount: 0, bytes: new Uint8Array(), repetitions: [] }),
     )
-    await using folder = await open(dirname(file.path))
-    await folder.sync()
+    await syncDirectory(dirname(file.path))
     this.#lastNumber++
     this.#files.push(file)
     this.#current = file

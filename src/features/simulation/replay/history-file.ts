@@ -1,12 +1,13 @@
 // Reads a history from a file: an export in lines of JSON, or the database from a data directory.
 
 import { existsSync, statSync } from 'node:fs'
-import { chmod, copyFile, mkdtemp, open, readdir, rm, statfs } from 'node:fs/promises'
+import { mkdtemp, open, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { isJsonObject } from '../../../formats/go/json-object.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
+import { volumeSpace } from '../../../platform/optional-file-calls.ts'
 import { indexLog } from '../../history/log/index-log.ts'
 import { logFile, logFilesAmong } from '../../history/log/log-format.ts'
 import { historyKinds, type WireHistoryEntry } from '../../history/schema.ts'
@@ -57,9 +58,10 @@ async function openCopy(
   const size = suffixes.reduce((sum, suffix) => sum + statSync(path + suffix).size, 0)
   const folder = opened.adopt(await makeFolderForCopy(path, size), (made) => rm(made, { recursive: true }))
   const copy = join(folder, 'history.db')
+  // `copyFile` would keep a read-only mode, and some volumes cannot change a mode.
   for (const suffix of suffixes) {
-    await copyFile(path + suffix, copy + suffix)
-    await chmod(copy + suffix, 0o600)
+    await using original = await open(path + suffix)
+    await writeFile(copy + suffix, original.createReadStream({ highWaterMark: 1024 * 1024 }), { mode: 0o600 })
   }
   const database = opened.use(
     new HistoryDatabase({ path: copy, retention: never, maxSize: Number.MAX_SAFE_INTEGER, clock }),
@@ -80,9 +82,9 @@ async function makeFolderForCopy(path: string, size: number): Promise<string> {
   const reasons: string[] = []
   for (const parent of [tmpdir(), dirname(path)]) {
     try {
-      const { bavail, bsize } = await statfs(parent)
+      const { free } = await volumeSpace(parent)
       // A server may be using the same volume.
-      if (bavail * bsize >= 2 * size) return await mkdtemp(join(parent, 'tocsin-history-copy-'))
+      if (free >= 2 * size) return await mkdtemp(join(parent, 'tocsin-history-copy-'))
       reasons.push(`${parent}: too little free space`)
     } catch (error) {
       reasons.push(`${parent}: ${(error as NodeJS.ErrnoException).code}`)

@@ -3,12 +3,13 @@
 // only the server's user can read.
 
 import { hash } from 'node:crypto'
-import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { errorMessage } from '../../../../model/error-message.ts'
 import { type Instant, second } from '../../../../model/time/instant.ts'
 import { ChangeQueue } from '../../../event-loop/change-queue.ts'
 import { type Clock, withTimeout } from '../../../event-loop/clock.ts'
+import { syncDirectory } from '../../../optional-file-calls.ts'
 import type { OAuth2Grant } from '../../../schema/http-client/oauth2.ts'
 import { readCredential } from '../read-credential.ts'
 import { type AccessToken, TokenRefusal } from './parse-token.ts'
@@ -102,8 +103,7 @@ export class RefreshTokens {
       await mkdir(directory, { recursive: true, mode: 0o700 })
       await writeFile(`${path}.new`, JSON.stringify(replacement), { mode: 0o600, flush: true })
       await rename(`${path}.new`, path)
-      await using folder = await open(directory)
-      await folder.sync()
+      await syncDirectory(directory)
     })
   }
 

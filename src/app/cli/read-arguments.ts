@@ -11,7 +11,7 @@ import { errorMessage } from '../../model/error-message.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import { type MatcherMode, parseMatcher, parseMatchers } from '../../model/matchers/matcher-parser.ts'
 import { readTypedMatchers } from '../../model/matchers/typed-matchers.ts'
-import { hour } from '../../model/time/instant.ts'
+import { hour, minute } from '../../model/time/instant.ts'
 import { AmbiguousTimeError, readTypedTime, type TimeSetting } from '../../model/time/typed-time.ts'
 import { CommandLineError } from '../../platform/command-line/command-line.ts'
 import { readDuration } from '../../platform/command-line/flag-kinds.ts'
@@ -134,6 +134,11 @@ function fromPrinted(text: string): string {
   const print = localTimes({ output: 'simple', 'date.format': '2006-01-02 15:04:05 MST' })
   // When summer time ends, the clock shows one hour twice.
   return [local, local + hour].map(wireTime).find((time) => print(time) === text) ?? text
+}
+
+/** Like `readTime`, for the start of a period: at 22:00:05, `22:00` still means today. */
+export function readStartTime(flag: string, text: string): string | undefined {
+  return readTime(flag, text, { after: new SystemClock().now() - minute })
 }
 
 /** Like `readTime`, for a flag that looks back: `11:42` is the last time that the local clock showed this. */

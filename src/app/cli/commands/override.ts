@@ -12,7 +12,7 @@ import { defineCommand, defineGroup, type Invocation } from '../command.ts'
 import { formatTable } from '../output/align-columns.ts'
 import { jsonLine, localTimes } from '../output/output-format.ts'
 import { printList } from '../output/terminal.ts'
-import { readTime, userName, wireTime } from '../read-arguments.ts'
+import { readStartTime, readTime, userName, wireTime } from '../read-arguments.ts'
 import { afterStart } from '../silence-period.ts'
 import { singleLine } from './single-line.ts'
 
@@ -29,7 +29,7 @@ const add = defineCommand({
     by: text({ placeholder: 'MEMBER', help: 'Who is on call instead.' }),
     start: text({
       placeholder: 'TIME',
-      help: "Start time, such as '2027-01-31 18:00'. If omitted or a past date, starts now. A time of day that has just passed means tomorrow.",
+      help: "Start time, such as '2027-01-31 18:00'. If omitted or a past date, starts now. A time of day before the current minute means tomorrow.",
     }),
     duration: text({
       short: 'd',
@@ -44,7 +44,7 @@ const add = defineCommand({
     const { by, duration, end } = flags
     if (receiver === undefined || by === '' || duration + end === '')
       throw new CommandLineError(`expected a member, --by, and --duration or --end, as in: ${example}`)
-    const start = readTime('start', flags.start)
+    const start = readStartTime('start', flags.start)
     const startsAt = start ?? wireTime(new SystemClock().now())
     const endsAt = readTime('end', end, { after: Date.parse(startsAt) }) ?? endAfter(startsAt, duration)
     // Without --start, the server's clock says when it begins.

@@ -9,7 +9,7 @@ import { defineCommand } from '../command.ts'
 import { formatTable } from '../output/align-columns.ts'
 import { jsonLine, localTimes } from '../output/output-format.ts'
 import { printList } from '../output/terminal.ts'
-import { readTime, wireTime } from '../read-arguments.ts'
+import { readStartTime, readTime, wireTime } from '../read-arguments.ts'
 import { singleLine } from './single-line.ts'
 
 export const rota = defineCommand({
@@ -27,7 +27,7 @@ export const rota = defineCommand({
   },
   run: async ({ flags, operands: [receiver], io }) => {
     const now = new SystemClock().now()
-    const from = readTime('from', withMidnight(flags.from))
+    const from = readStartTime('from', withMidnight(flags.from))
     const after = from === undefined ? now : Date.parse(from)
     const to = readTime('to', withMidnight(flags.to), { after }) ?? wireTime(after + 28 * day)
     await using api = await connect({ flags, io })

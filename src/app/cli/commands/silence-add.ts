@@ -12,7 +12,7 @@ import {
   matcherMode,
   readMatcher,
   readPairs,
-  readTime,
+  readStartTime,
   userName,
   wireMatcher,
   wireTime,
@@ -44,7 +44,7 @@ export const silenceAdd = defineCommand({
     const matchers = withAlertName(operands, mode, { isAmtool, io }).map((each) => readMatcher(each, mode))
     if (matchers.length === 0) throw new CommandLineError('no matchers specified')
     const clock = new SystemClock()
-    const startsAt = readTime('start', flags.start) ?? wireTime(clock.now())
+    const startsAt = readStartTime('start', flags.start) ?? wireTime(clock.now())
     const endsAt = endOfSilence({ startsAt, end: flags.end, duration: flags.duration })
     if (flags['require-comment'] && flags.comment === '') {
       throw new CommandLineError('a comment is required: add --comment="the reason"')

@@ -7,7 +7,7 @@ import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { formatSilences } from '../output/format-silences.ts'
 import { printList } from '../output/terminal.ts'
-import { readTime, userName } from '../read-arguments.ts'
+import { readStartTime, userName } from '../read-arguments.ts'
 import { silenceById } from '../silence-by-id.ts'
 import { checkPeriod, endOfSilence } from '../silence-period.ts'
 
@@ -50,7 +50,7 @@ interface Changes {
 }
 
 function changesOf(silence: WireSilence, { start, end, duration, comment }: Changes): Partial<WireSilence> {
-  const startsAt = readTime('start', start) ?? silence.startsAt
+  const startsAt = readStartTime('start', start) ?? silence.startsAt
   const endsAt = end === '' && duration === '' ? silence.endsAt : endOfSilence({ startsAt, end, duration })
   checkPeriod(startsAt, endsAt)
   return { startsAt, endsAt, ...(comment !== '' && { comment }) }

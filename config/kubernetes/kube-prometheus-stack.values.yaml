@@ -14,7 +14,7 @@ alertmanager:
     version: v0.35.1
     resources:
       requests: { memory: 200Mi }
-      limits: { memory: 256Mi }
+      limits: { memory: 384Mi }
     # The history takes up to 1 GiB of it.
     storage:
       volumeClaimTemplate:

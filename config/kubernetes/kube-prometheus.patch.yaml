@@ -18,7 +18,7 @@ spec:
   # The limits of kube-prometheus are made for Alertmanager, which needs less.
   resources:
     requests: { cpu: 10m, memory: 200Mi }
-    limits: { cpu: '1', memory: 256Mi }
+    limits: { cpu: '1', memory: 384Mi }
   # The history takes up to 1 GiB of it.
   storage:
     volumeClaimTemplate:

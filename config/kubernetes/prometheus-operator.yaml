@@ -23,7 +23,7 @@ spec:
     seccompProfile: { type: RuntimeDefault }
   resources:
     requests: { memory: 200Mi }
-    limits: { memory: 256Mi }
+    limits: { memory: 384Mi }
   # The history takes up to 1 GiB of it.
   storage:
     volumeClaimTemplate:

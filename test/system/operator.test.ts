@@ -26,7 +26,7 @@ test('the shipped files give the Operator the version of Alertmanager, enough me
     ...['kube-prometheus.patch.yaml', 'prometheus-operator.yaml'].map((name) => shipped(name).spec),
   ]
   for (const spec of specs) {
-    expect(spec).toMatchObject({ version: `v${compatibleWith}`, resources: { limits: { memory: '256Mi' } } })
+    expect(spec).toMatchObject({ version: `v${compatibleWith}`, resources: { limits: { memory: '384Mi' } } })
     expect(spec.storage.volumeClaimTemplate.spec.resources.requests.storage).toBe('2Gi')
   }
 })

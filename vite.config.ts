@@ -15,7 +15,8 @@ export default defineConfig({
   build: {
     outDir: '../../dist/ui',
     emptyOutDir: true,
-    target: 'es2023',
+    // The oldest supported browsers. This covers syntax and CSS, and src/ui/loading/polyfills.ts the library.
+    target: ['safari16.4', 'ios16.4', 'chrome109', 'firefox115'],
     // The content security policy allows data: URLs only for images.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },

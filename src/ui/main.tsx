@@ -1,5 +1,7 @@
 // Entry point of the web page: creates the services and renders the router.
 
+// This import must be the first, because other modules use the polyfills while they load.
+import './loading/polyfills.ts'
 import './theme/tokens.css'
 import './theme/base.css'
 import { QueryClientProvider } from '@tanstack/react-query'

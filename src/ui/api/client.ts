@@ -114,20 +114,22 @@ export class ApiClient {
    * @throws ApiError
    */
   async readLive<T>(path: string, signal?: AbortSignal): Promise<T> {
-    const timeout = new AbortController()
-    const abortAfter = (delay: Duration) => this.#clock.after(delay, () => timeout.abort(new TimeoutError()))
+    const request = new AbortController()
+    const abortAfter = (delay: Duration) => this.#clock.after(delay, () => request.abort(new TimeoutError()))
     let cancel = abortAfter(maxWaitForHeaders)
     const onProgress = (): void => {
       cancel()
       cancel = abortAfter(maxPauseInBody)
     }
+    // Older browsers lack `AbortSignal.any`, and so do the polyfills.
+    const abort = (): void => request.abort(signal?.reason)
+    signal?.addEventListener('abort', abort)
+    if (signal?.aborted) abort()
     try {
-      return await this.request<T>(path, {
-        signal: AbortSignal.any([timeout.signal, signal ?? timeout.signal]),
-        onProgress,
-      })
+      return await this.request<T>(path, { signal: request.signal, onProgress })
     } finally {
       cancel()
+      signal?.removeEventListener('abort', abort)
     }
   }
 

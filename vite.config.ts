@@ -19,7 +19,8 @@ export default defineConfig({
     target: ['safari16.4', 'ios16.4', 'chrome109', 'firefox115'],
     // The content security policy allows data: URLs only for images.
     assetsInlineLimit: 0,
-    modulePreload: { polyfill: false },
+    // Safari remembers a failed preload until the tab is closed, even across reloads.
+    modulePreload: false,
     reportCompressedSize: false,
     // The largest chunks are loaded on demand, and a test limits the size of the first load.
     chunkSizeWarningLimit: 1000,

@@ -10,7 +10,7 @@ export async function isPageServed(): Promise<boolean> {
   try {
     const index = await fetch(location.pathname, { redirect: 'error' })
     const page = new DOMParser().parseFromString(await index.text(), 'text/html')
-    const paths = [...page.querySelectorAll('script[src], link[rel=modulepreload], link[rel=stylesheet]')].map(
+    const paths = [...page.querySelectorAll('script[src], link[rel=stylesheet]')].map(
       (element) => element.getAttribute('src') ?? element.getAttribute('href') ?? '',
     )
     return index.ok && paths.length > 0 && (await Promise.all(paths.map(isServed))).every(Boolean)

@@ -36,6 +36,9 @@ export class TimeoutError extends ApiError {
 
 const maxWaitForHeaders: Duration = 20 * second
 
+/** The report of a failed change waits at most this long to learn whether the login has expired. */
+const maxWaitForRedirect: Duration = 2 * second
+
 /** A large body may take any time, as long as some of it keeps arriving. */
 const maxPauseInBody: Duration = minute
 
@@ -153,7 +156,8 @@ export class ApiClient {
     const text = await this.#readText(response, options)
     // A proxy that requires a login responds with its login page, or redirects the request to that page.
     const isPage = response.headers.get('content-type')?.startsWith('text/html') ?? false
-    if (response.status === 401 || (response.ok && (isPage || response.redirected))) {
+    const isLogin = response.type === 'opaqueredirect' || (response.ok && (isPage || response.redirected))
+    if (response.status === 401 || isLogin) {
       throw new ApiError('signed out', response.status, t`Your session has expired.`)
     }
     // A gateway responds with one of these statuses when the server behind it is down.
@@ -167,13 +171,28 @@ export class ApiClient {
 
   async #fetch(path: string, init: RequestInit, attempt = 1): Promise<Response> {
     try {
-      const response = await fetch(this.urlOf(path), init)
+      const response = await fetch(this.urlOf(path), init).catch(() => this.#fetchAfterFailure(path, init))
       if (response.status !== misdirectedStatus || attempt === maxMisdirectedAttempts) return response
       await response.body?.cancel()
       return this.#fetch(path, init, attempt + 1)
     } catch {
       throw toApiError(init.signal)
     }
+  }
+
+  /**
+   * A redirect to a login page on another host fails like a network error, unless the request does not follow
+   * redirects. The first request must follow them, because that is how some proxies renew a session.
+   */
+  async #fetchAfterFailure(path: string, init: RequestInit): Promise<Response> {
+    if (init.method === 'GET') return fetch(this.urlOf(path), { ...init, redirect: 'manual' })
+    // A change is not repeated, because the server may have saved it.
+    const probe = new AbortController()
+    this.#clock.after(maxWaitForRedirect, () => probe.abort())
+    const response = await fetch(this.urlOf('api/v2/receivers'), { redirect: 'manual', signal: probe.signal })
+    if (response.type === 'opaqueredirect') return response
+    await response.body?.cancel()
+    throw toApiError(init.signal)
   }
 
   async #readText(response: Response, { signal, onLine, onProgress }: RequestOptions): Promise<string> {

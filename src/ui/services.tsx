@@ -81,7 +81,7 @@ export function createServices(root: URL): Services {
     connection,
     queries,
     live: new LiveUpdates({ clock, client, connection, queries }),
-    settings: new Settings(localStorage),
+    settings: new Settings(),
     toasts: new Toasts(),
     shortcuts: new Shortcuts(),
     isPartMissing: new Observable(false),

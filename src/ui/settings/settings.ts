@@ -27,32 +27,25 @@ export class Settings {
   /** The views of the Alerts page that the user has saved. */
   readonly views: Observable<readonly WireView[]>
 
-  constructor(storage: Storage) {
-    this.timeZone = persisted(storage, 'tocsin-time-zone', (text) => (text === 'UTC' ? 'UTC' : 'local'))
-    this.theme = persisted(storage, 'tocsin-color-scheme', (text) =>
-      text === 'light' || text === 'dark' ? text : 'auto',
-    )
-    this.creator = persisted(storage, 'tocsin-creator', (text) => text ?? '')
-    this.notifications = persisted(
-      storage,
-      'tocsin-notifications',
-      parseNotificationSettings,
-      formatNotificationSettings,
-    )
-    this.hasLabelPanel = persisted(storage, 'tocsin-label-panel', (text) => text === 'true')
-    this.hasChart = persisted(storage, 'tocsin-chart', (text) => text === 'true')
-    this.views = persisted(storage, 'tocsin-views', (text) => (text === null ? [] : parseViews(text)), formatViews)
+  constructor() {
+    this.timeZone = persisted('tocsin-time-zone', (text) => (text === 'UTC' ? 'UTC' : 'local'))
+    this.theme = persisted('tocsin-color-scheme', (text) => (text === 'light' || text === 'dark' ? text : 'auto'))
+    this.creator = persisted('tocsin-creator', (text) => text ?? '')
+    this.notifications = persisted('tocsin-notifications', parseNotificationSettings, formatNotificationSettings)
+    this.hasLabelPanel = persisted('tocsin-label-panel', (text) => text === 'true')
+    this.hasChart = persisted('tocsin-chart', (text) => text === 'true')
+    this.views = persisted('tocsin-views', (text) => (text === null ? [] : parseViews(text)), formatViews)
   }
 }
 
 /** @param parse converts the stored text, which is null when nothing is stored, to a value */
 function persisted<T>(
-  storage: Storage,
   key: string,
   parse: (text: string | null) => T,
   format: (value: T) => string = String,
 ): Observable<T> {
-  const observable = new Observable(attempt(() => parse(storage.getItem(key))) ?? parse(null))
-  observable.subscribe(() => attempt(() => storage.setItem(key, format(observable.value))))
+  // With cookies blocked, merely reading `localStorage` throws.
+  const observable = new Observable(attempt(() => parse(localStorage.getItem(key))) ?? parse(null))
+  observable.subscribe(() => attempt(() => localStorage.setItem(key, format(observable.value))))
   return observable
 }

@@ -9,7 +9,8 @@ export function LiveIndicator() {
   const { mode, problem } = useObservable(useServices().connection.state)
   const state = problem !== undefined ? 'offline' : mode
   return (
-    <span className={classes.indicator} data-state={state} title={descriptions[state]}>
+    // A browser's translation replaces the text node, which would then say "live" for ever.
+    <span translate="no" className={classes.indicator} data-state={state} title={descriptions[state]}>
       <span aria-hidden="true" className={classes.mark} />
       {names[state]}
     </span>

@@ -53,7 +53,8 @@ export function WallPage() {
   const emptyText = view.states.has('active') ? t`No active alerts` : t`No alerts in these states`
   const isQuiet = problems.count === 0 && alertStates.every((state) => model.counts[state] === 0)
   return (
-    <div className={classes.wall}>
+    // A browser's translation replaces text nodes, and React fails when it later removes one.
+    <div className={classes.wall} translate="no">
       <PageTitle isHidden>{t`Wall`}</PageTitle>
       <WallWarning dataFrom={data?.now} />
       <header className={classes.header}>

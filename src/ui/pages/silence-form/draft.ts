@@ -13,7 +13,7 @@ import type { TimeZone } from '../../settings/settings.ts'
 import { fromWireMatcher, matchesAbsent, ownAnnotations, toWireMatcher } from '../../silences/wire-silence.ts'
 import type { SearchParams } from '../../url-search.ts'
 import type { SearchOffer } from './choice/search-offers.ts'
-import { choiceFor, type DurationChoice, endTimeOf } from './duration-choice.ts'
+import { choiceFor, type DurationChoice, endTimeOf, remainingLength } from './duration-choice.ts'
 
 export interface Annotation {
   /** Identifies the annotation in the form. The name cannot do this, because the user can edit it. */
@@ -128,6 +128,10 @@ export interface ValidatedDraft {
   readonly start: Instant
   /** Undefined while the user has not entered a complete date and time. */
   readonly end: Instant | undefined
+  /** See `remainingLength`. */
+  readonly length: Duration | undefined
+  /** Whether the silence starts in the future, or at a time that the user has yet to complete. */
+  readonly isPlanned: boolean
   /** The error messages by field. There are none when the user can submit the draft. */
   readonly errors: DraftErrors
   /** The errors that more typing does not mend, so the form shows them at once. */
@@ -154,7 +158,9 @@ export function validateDraft(draft: SilenceDraft, { now, zone }: TimeContext): 
     chips: chipSetsOf(draft).map(matchersOf).map(contradictionError).find(Boolean),
     duration: end === undefined || draft.duration.kind !== 'until' ? undefined : errors.duration,
   }
-  return { start, end, errors: withoutUndefined(errors), conflicts: withoutUndefined(conflicts) }
+  const length = remainingLength(draft.duration, { start, now, zone, inputZone })
+  const isPlanned = chosenStart === undefined || chosenStart > now
+  return { start, end, length, isPlanned, errors: withoutUndefined(errors), conflicts: withoutUndefined(conflicts) }
 }
 
 function contradictionError(matchers: readonly Matcher[]): string | undefined {

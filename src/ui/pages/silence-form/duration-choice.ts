@@ -83,6 +83,17 @@ export function choiceFor(length: Duration): DurationChoice {
   return preset?.choice ?? { kind: 'typed', text: durationSyntax(duration) }
 }
 
+/**
+ * Returns for how long a silence will apply, not counting a part in the past. Undefined while its times are invalid.
+ * A started minute counts, so that "until 9:00" at 09:10:20 is 23 h 50 m, as the clock suggests.
+ */
+export function remainingLength(choice: DurationChoice, context: ChoiceContext): Duration | undefined {
+  const { start, now } = context
+  const length = (endTimeOf(choice, context) ?? start) - Math.max(start, now)
+  if (length <= 0) return undefined
+  return choice.kind === 'typed' && start >= now ? length : Math.ceil(length / minute) * minute
+}
+
 /** Describes a choice, as in `for 4 h`, `until 9:00` or `until 18:30`. */
 export function durationText(choice: DurationChoice, context: ChoiceContext): string {
   const end = endTimeOf(choice, context)

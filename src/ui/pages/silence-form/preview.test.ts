@@ -74,7 +74,9 @@ test.each([
   ['alertname="Odd"', true, 'Update silence: 1 alert for 4 h', 'Silence updated: 1 alert for 4 h'],
 ])('the submit button for %s, update: %s', (matchers, isUpdate, button, done) => {
   const { preview } = previewFor(matchers)
-  expect([buttonText, savedText].map((text) => text(preview, { isUpdate, when: 'for 4 h' }))).toEqual([button, done])
+  expect([buttonText, savedText].map((text) => text(preview, { isUpdate, isPlanned: false, when: 'for 4 h' }))).toEqual(
+    [button, done],
+  )
 })
 
 test.each([

@@ -156,15 +156,20 @@ function matchesAnyValue(matcher: Matcher): boolean {
 
 interface Submission {
   readonly isUpdate: boolean
-  /** The time of the silence in words, such as `for 4 h` or `from 18:00 until 9:00`. The button may have none. */
+  /** The time of the silence in words, such as `for 4 h` or `from 18:00 until 9:00`. Empty while it is invalid. */
   readonly when: string
 }
 
-/** Returns the text of the submit button, such as `Silence 12 alerts for 4 h`. */
-export function buttonText(preview: Preview, { isUpdate, when }: Submission): string {
+/** Returns the text of the submit button, such as `Silence 12 alerts for 4 h` or `Plan silence: 1 alert for 4 h`. */
+export function buttonText(preview: Preview, submission: Submission & { readonly isPlanned: boolean }): string {
+  const { isUpdate, isPlanned, when } = submission
   const alerts = countText(preview)
-  if (when === '') return isUpdate ? t`Update silence: ${alerts}` : t`Silence ${alerts}`
-  return isUpdate ? t`Update silence: ${alerts} ${when}` : t`Silence ${alerts} ${when}`
+  if (isUpdate) {
+    const update = when === '' ? t`Update silence: ${alerts}` : t`Update silence: ${alerts} ${when}`
+    return isPlanned ? t`${update} (planned)` : update
+  }
+  if (isPlanned) return when === '' ? t`Plan silence: ${alerts}` : t`Plan silence: ${alerts} ${when}`
+  return when === '' ? t`Silence ${alerts}` : t`Silence ${alerts} ${when}`
 }
 
 /** Returns the message after the silence was saved, such as `Silenced 12 alerts for 4 h`. */

@@ -5,7 +5,7 @@ import { t } from '@lingui/core/macro'
 import { useRouter } from '@tanstack/react-router'
 import { type ReactNode, useEffect } from 'react'
 import type { WireSilence } from '../../../api/v2/schema.ts'
-import { formatShortTime } from '../../components/time/format-time.ts'
+import { formatDuration, formatShortTime } from '../../components/time/format-time.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { chipSetsOf, postableFromDraft, type SilenceDraft, validateDraft } from './draft.ts'
@@ -47,8 +47,7 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
     zone === 'local' && draft.inputZone !== zone && (draft.start !== undefined || draft.duration.kind === 'until')
   const when = isOtherZone ? `${period} (${t`local time`})` : period
   // Dates would not fit into the button on a phone. They stand below the time fields.
-  const hasLength = (draft.duration.kind === 'for' || draft.duration.kind === 'typed') && validated.end !== undefined
-  const length = hasLength ? duration : ''
+  const length = validated.length === undefined ? '' : t`for ${formatDuration(validated.length)}`
 
   const onSave = async (draft: SilenceDraft): Promise<string | undefined> => {
     const warning = await recount()
@@ -73,7 +72,11 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
       {children}
       <DraftForm
         draftState={draftState}
-        buttonText={buttonText(preview, { isUpdate: replaced !== undefined, when: length })}
+        buttonText={buttonText(preview, {
+          isUpdate: replaced !== undefined,
+          isPlanned: validated.isPlanned,
+          when: length,
+        })}
         onSave={onSave}
         onCancel={onCancel}
         renderTimes={(errors) => (

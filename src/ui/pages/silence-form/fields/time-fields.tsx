@@ -153,11 +153,15 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
 }
 
 /** Says when the silence applies, in the page's time zone. Empty while the times are invalid. */
-function periodSentence({ draft, validated: { start, end } }: DraftState, now: Instant, zone: TimeZone): string {
-  if (end === undefined || end <= Math.max(now, start)) return ''
+function periodSentence(
+  { draft, validated: { start, end, length } }: DraftState,
+  now: Instant,
+  zone: TimeZone,
+): string {
+  if (end === undefined || length === undefined) return ''
   const inZone = zone === 'local' && draft.inputZone !== zone ? ` (${t`local time`})` : ''
   if (draft.start === undefined)
-    return t`Ends ${formatShortTime(end, now, zone) + inZone}, in ${formatDuration(end - now)}.`
+    return t`Ends ${formatShortTime(end, now, zone) + inZone}, in ${formatDuration(length)}.`
   const from = formatDayAndTime(start, now, zone)
   const to = formatShortTime(end, start, zone) + inZone
   return t`${from} to ${to}, for ${formatDuration(end - start)}.`

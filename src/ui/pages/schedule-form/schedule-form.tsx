@@ -1,7 +1,7 @@
 // The form of a schedule. It shares its layout, and all fields except the times, with the form of a silence.
 
 import { t } from '@lingui/core/macro'
-import { useNavigate } from '@tanstack/react-router'
+import { useNavigate, useRouter } from '@tanstack/react-router'
 import { useState } from 'react'
 import type { WirePostableSilence } from '../../../api/v2/schema.ts'
 import type { WireRecurrence, WireSchedule } from '../../../features/schedules/schema.ts'
@@ -32,7 +32,9 @@ export function ScheduleForm({ id, initialSilence, initialRecurrence, silenceDra
   const { save } = useScheduleChanges()
   const { refetch } = useSchedules()
   const [initial] = useState(initialSilence)
-  const name = `schedule ${id || formatFilters(initial.chips)}`
+  // A blank form belongs to its entry in the browser's history, which Back and a reload keep, but a link does not.
+  const [historyKey] = useState(useRouter().history.location.state.key)
+  const name = `schedule ${id || formatFilters(initial.chips).join() || historyKey}`
   const draftState = useDraft(initial, [name])
   const { validated, change } = draftState
   const storedTimes = useStoredEdits<RecurrenceDraft>([`times of ${name}`])

@@ -20,22 +20,41 @@ export function NewSilencePage() {
   const navigate = useNavigate()
   const { data, error } = useAllGroups()
   const url = formatUrlSearch(params)
-  // The URLs that this form has had. Any other one is a link to another form.
-  const [urls, setUrls] = useState([url])
-  if (!urls.includes(url)) setUrls([url])
+  const [form, setForm] = useState<OpenForm>({ key: 0, url, urls: [url] })
+  if (url !== form.url) setForm(formAt(url, form))
+  const { key } = form
+  // Every "New silence" link has the empty URL, so no draft is stored under it.
+  const urls = form.urls.filter((each) => each !== '')
   const showInUrl = (chips: readonly Chip[]): void => {
     const search = { ...params, filter: formatFilters(chips) }
-    setUrls([...urls, formatUrlSearch(search)])
+    setForm({ ...form, urls: [...form.urls, formatUrlSearch(search)] })
     void navigate({ to: '/silences/new', search, replace: true })
   }
   return (
     <>
       <PageTitle>{t`New silence`}</PageTitle>
-      {!hasChoice(params) && <NewSilence key={urls[0]} urls={urls} params={params} onChips={showInUrl} />}
-      {hasChoice(params) && data && <NewSilence key={urls[0]} urls={urls} params={params} choiceAmong={data} />}
+      {!hasChoice(params) && <NewSilence key={key} urls={urls} params={params} onChips={showInUrl} />}
+      {hasChoice(params) && data && <NewSilence key={key} urls={urls} params={params} choiceAmong={data} />}
       {hasChoice(params) && !data && <p className="quiet">{error?.message ?? t`Loading alerts`}</p>}
     </>
   )
+}
+
+interface OpenForm {
+  readonly key: number
+  /** The search part of the current URL. */
+  readonly url: string
+  /** Those that the form has had, or is about to get, because its URL follows its matchers. */
+  readonly urls: readonly string[]
+}
+
+/**
+ * Returns the form after its URL has changed. A URL that it has not had is a link to another form. So is the empty one,
+ * unless the user has just removed the last matcher.
+ */
+function formAt(url: string, form: OpenForm): OpenForm {
+  const isOwn = url === '' ? form.urls.at(-1) === '' : form.urls.includes(url)
+  return isOwn ? { ...form, url } : { key: form.key + 1, url, urls: [url] }
 }
 
 interface NewSilenceProps {

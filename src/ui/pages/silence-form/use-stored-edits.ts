@@ -24,7 +24,7 @@ interface StoredEdits<Content> {
 const keyOf = (name: string): string => `tocsin-draft ${name}`
 
 /**
- * @param names identify the form. It has several if its URL follows the edits
+ * @param names identify the form. It has several if its URL follows the edits. Without any, nothing is stored
  * @param revive restores what JSON cannot hold
  */
 export function useStoredEdits<Content>(
@@ -34,8 +34,9 @@ export function useStoredEdits<Content>(
   const { clock } = useServices()
   const [restored] = useState(() =>
     attempt(() => {
+      if (names[0] === undefined) return undefined
       // JSON has no undefined, so it is stored as null.
-      const stored: Stored<Content> = JSON.parse(sessionStorage.getItem(keyOf(names[0] ?? '')) ?? '')
+      const stored: Stored<Content> = JSON.parse(sessionStorage.getItem(keyOf(names[0])) ?? '')
       const edits = Object.fromEntries(Object.entries(stored.edits).map(([name, value]) => [name, value ?? undefined]))
       return clock.now() - stored.at < maxAge ? { ...stored, edits: revive({ ...stored.edits, ...edits }) } : undefined
     }),

@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { memo, useMemo } from 'react'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
+import type { LineLabel } from '../../../alerts/alert-comparison.ts'
 import { LabelTags, LineLabels } from '../../../alerts/line-labels.tsx'
 import { AlertSummaryList } from '../../../components/alert-summary-list/alert-summary-list.tsx'
 import card from '../../../components/card/card.module.css'
@@ -41,6 +42,9 @@ interface SilenceLineProps {
 /** A closed line shows this many matchers besides the name and the object. */
 const maxTags = 4
 
+/** A phone has two lines for them, so only this many are sure to fit. */
+const tagsThatFitPhone = 2
+
 export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
   const { item, state, isOpen, isSelected, isNarrow, actions, onToggle, onSelect } = props
   const { silence, matchers } = item
@@ -49,9 +53,11 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
   const all = [matchers, ...item.alternatives, ...item.receivers].flat()
   const total = all.length
   const isObjectFirst = name === '' && object.length > 0
-  const hasMore = !isOpen && ((tags.length > maxTags && !isNarrow) || total > matchers.length)
+  const hasMore = !isOpen && (tags.length > (isNarrow ? tagsThatFitPhone : maxTags) || total > matchers.length)
+  const totalText = hasMore && t`${total} matchers`
+  const orderedTags = isNarrow ? exclusionsFirst(tags) : tags
   const count = alerts.length === 0 ? t`no alerts` : alertCountText(alerts.length)
-  const notes = [hasMore && t`${total} matchers`, state !== 'expired' && count]
+  const notes = [!isNarrow && totalText, state !== 'expired' && count]
   const scheduleId = scheduleIdOf(silence)
   const Actions = isNarrow ? LineActionsMenu : LineActions
   const toggle = (): void => onToggle(silence.id)
@@ -69,7 +75,12 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
               <small className="quiet">{silence.createdBy}</small>
             </>
           }
-          state={<TimeLeft item={item} />}
+          state={
+            <>
+              <TimeLeft item={item} />
+              {isNarrow && totalText && <span>{totalText}</span>}
+            </>
+          }
           actions={<Actions item={item} state={state} actions={actions} />}
           onClick={toggle}
         >
@@ -95,7 +106,7 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
       </div>
       <div className={`${card.part} ${classes.end}`} data-last={props.isLast} {...part}>
         <CardLine
-          text={<LabelTags labels={isOpen ? tags : tags.slice(0, maxTags)} />}
+          text={<LabelTags labels={isOpen ? orderedTags : orderedTags.slice(0, maxTags)} />}
           state={
             scheduleId !== undefined && (
               <span className={classes.repetition}>
@@ -125,3 +136,8 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
     </>
   )
 })
+
+/** A reader would least expect a matcher such as `severity!=critical`, so it is the last to be left out. */
+function exclusionsFirst(tags: readonly LineLabel[]): readonly LineLabel[] {
+  return [...new Set([...tags.filter(({ operator }) => operator?.startsWith('!')), ...tags])]
+}

@@ -9,6 +9,7 @@ import { MatcherSyntaxError, parseMatcher, parseMatchers } from '../../model/mat
 import { readTypedMatchers, withoutBackticks } from '../../model/matchers/typed-matchers.ts'
 import { wildcardMatcher } from '../../model/matchers/wildcards.ts'
 import { hostLabels } from '../silences/host-words.ts'
+import { isCommand } from './is-command.ts'
 import type { LabelVocabulary } from './vocabulary.ts'
 
 export type Chip =
@@ -37,6 +38,7 @@ export function parseChips(text: string): readonly Chip[] {
   if (single?.ok) return single.chips
   const several = tryParse(() => parseMatchers(trimmed, 'fallback'))
   if (several.ok) return several.chips
+  if (isCommand(trimmed)) return [refusedCommand(trimmed)]
   return [{ text: trimmed, error: several.error, position: several.position }]
 }
 
@@ -65,6 +67,7 @@ export function parseTyped(typed: string, vocabulary: LabelVocabulary): readonly
     const name = ['alertname', ...names].find((each) => vocabulary.counts(each).has(word))
     return name === undefined ? [] : new Matcher('=', name, word)
   })
+  if (known.length === 0 && isCommand(text)) return [refusedCommand(text)]
   const read = tryParse(() => (known.length > 0 ? known : readTypedMatchers(text)))
   return read.ok ? read.chips : [{ text, error: read.error, position: read.position }]
 }
@@ -94,13 +97,18 @@ export function parseTypedStrictly(typed: string, vocabulary: LabelVocabulary): 
 /** Whether a text is a list such as `db-7, db-8`, and neither matchers, nor labels, nor a single known value. */
 export function isListOfWords(typed: string, vocabulary: LabelVocabulary): boolean {
   const text = typed.trim()
-  if (!/[,，\n]/.test(text) || /[=~{`]|: |^\[(?:FIRING|RESOLVED)|^map\[/.test(text)) return false
+  if (!/[,，\n]/.test(text) || /[=~{`]|: |^\[(?:FIRING|RESOLVED)|^map\[/.test(text) || isCommand(text)) return false
   return splitValues(text).length > 0 && !vocabulary.names().some((name) => vocabulary.counts(name.text).has(text))
+}
+
+/** Whether a text has no operator, and is no command either. */
+export function hasOnlyWords(text: string): boolean {
+  return !/[=~{]/.test(text) && !isCommand(text)
 }
 
 /** Whether a chip has only values, so that a form has to ask for their label. */
 export function lacksLabel({ text, matcher }: Chip, vocabulary: LabelVocabulary): boolean {
-  return matcher === undefined && !/[=~{]/.test(text) && vocabulary.counts(text).size === 0
+  return matcher === undefined && hasOnlyWords(text) && vocabulary.counts(text).size === 0
 }
 
 /** Whether typed text is neither matchers, nor labels as programs print them, nor the name of an alert. */
@@ -156,6 +164,14 @@ export function joinList(
       return chips.with(index, chipOf(hostListMatcher(matcher.name, [...others, ...hosts])))
   }
   return addChip(chips, added)
+}
+
+function refusedCommand(text: string): Chip {
+  return {
+    text,
+    error: t`This is a command: enter only its matchers, such as alertname=DiskFull.`,
+    position: undefined,
+  }
 }
 
 type ParseResult =

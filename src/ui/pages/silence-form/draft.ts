@@ -8,7 +8,7 @@ import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { contradictoryLabel } from '../../../model/matchers/matcher-sets.ts'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
 import { formatLocalDateTime, parseLocalDateTime } from '../../components/time/local-date-time.ts'
-import { type Chip, chipOf, matchersOf, parseFilters } from '../../filter/chip.ts'
+import { type Chip, chipOf, hasOnlyWords, matchersOf, parseFilters } from '../../filter/chip.ts'
 import type { TimeZone } from '../../settings/settings.ts'
 import { fromWireMatcher, matchesAbsent, ownAnnotations, toWireMatcher } from '../../silences/wire-silence.ts'
 import type { SearchParams } from '../../url-search.ts'
@@ -180,7 +180,7 @@ function endError(end: Instant | undefined, { start, now }: { readonly start: In
 
 function matchersError(chips: readonly Chip[]): string | undefined {
   const matchers = matchersOf(chips)
-  if (chips.some(({ text }) => !/[=~{]/.test(text))) return t`Choose a label for each value, or remove the value.`
+  if (chips.some(({ text }) => hasOnlyWords(text))) return t`Choose a label for each value, or remove the value.`
   if (chips.length > matchers.length) return t`Fix or remove the invalid matcher.`
   if (matchers.length === 0) return t`Enter at least one matcher.`
   return matchers.every(matchesAbsent)

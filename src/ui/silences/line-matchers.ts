@@ -53,6 +53,15 @@ export function lineMatchers(matchers: readonly Matcher[], annotations: Labels =
   }
 }
 
+/** Returns the words of the list of silences as one text, such as `DiskFull · db-2:9100 · job=node`. */
+export function lineText(matchers: readonly Matcher[]): string {
+  const { name, object, tags } = lineMatchers(matchers)
+  const labels = [...object, ...tags].map(({ name, operator = '=', value, note, isNameOptional }) =>
+    [isNameOptional ? value : name + operator + value, note].filter(Boolean).join(' '),
+  )
+  return [name, ...labels].filter(Boolean).join(' · ')
+}
+
 /**
  * Says what an object covers, for a silence without an alert name: `5 hosts, any port, any alert`.
  * @param matchers all matchers of the silence. Any besides those of the object limit the alerts

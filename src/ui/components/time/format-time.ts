@@ -65,15 +65,22 @@ export function formatShortTime(at: Instant, now: Instant, zone: TimeZone): stri
  */
 export function formatDayAndTime(at: Instant, now: Instant, zone: TimeZone): string {
   if (!isValid(at)) return t`unknown`
-  const { date, time } = partsOf(at, zone)
-  const hasYear = Number.parseInt(date, 10) !== Number.parseInt(formatDate(now, zone), 10)
+  return `${shortDay(at, now, zone)} ${partsOf(at, zone).time}${suffixOf(zone)}`
+}
+
+/** Like `formatDayAndTime`, without the time of day. */
+export function formatShortDay(at: Instant, now: Instant, zone: TimeZone): string {
+  return shortDay(at, now, zone) + suffixOf(zone)
+}
+
+function shortDay(at: Instant, now: Instant, zone: TimeZone): string {
+  const hasYear = Number.parseInt(formatDate(at, zone), 10) !== Number.parseInt(formatDate(now, zone), 10)
   const words = (parts: Intl.DateTimeFormatOptions): string =>
     new Date(at).toLocaleDateString(language, { ...parts, ...(zone === 'UTC' && { timeZone: zone }) })
   const parts: Intl.DateTimeFormatOptions[] = [{ weekday: 'short' }, { day: 'numeric' }, { month: 'short' }]
   if (hasYear) parts.push({ year: 'numeric' })
   // Intl would write `Sat, Jan 9` in English.
-  const dayText = language === 'en' ? parts.map(words).join(' ') : words(Object.assign({}, ...parts))
-  return `${dayText} ${time}${suffixOf(zone)}`
+  return language === 'en' ? parts.map(words).join(' ') : words(Object.assign({}, ...parts))
 }
 
 /** Formats the time of day as `14:03:21`. */

@@ -84,15 +84,17 @@ export function entriesOn({ start, end }: CalendarDay, entries: readonly Calenda
 }
 
 /**
- * Sorts the entries of a day for a column that shows only the first ones. The next occurrence of each schedule leads,
- * and then comes whatever else has yet to begin.
+ * Chooses the entries that a day has room for, and keeps their order. It prefers the next occurrence of each schedule,
+ * and then whatever else has yet to begin.
  */
-export function comingFirst(entries: readonly CalendarEntry[], now: Instant): readonly CalendarEntry[] {
+export function shownEntries(entries: readonly CalendarEntry[], now: Instant, limit: number): readonly CalendarEntry[] {
   const unfinished = entries.filter(({ occurrence, end }) => occurrence !== undefined && end > now)
   const next = [...Map.groupBy(unfinished, ({ occurrence }) => occurrence?.scheduleID).values()].flatMap((all) =>
     all.slice(0, 1),
   )
-  return [...new Set([...next, ...entries.filter(({ start }) => start > now), ...entries])]
+  const preferred = new Set([...next, ...entries.filter(({ start }) => start > now), ...entries])
+  const shown = new Set([...preferred].slice(0, limit))
+  return entries.filter((entry) => shown.has(entry))
 }
 
 function timesOf({ startsAt, endsAt }: WireSilence | WireOccurrence): Pick<CalendarEntry, 'start' | 'end'> {

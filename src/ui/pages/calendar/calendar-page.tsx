@@ -36,10 +36,9 @@ export function CalendarPage() {
         {maySilence && <Link to="/silences/schedules/new" className={buttonClass('primary')}>{t`New schedule`}</Link>}
       </div>
       <div className={`${card.box} ${card.ground} ${classes.card}`}>
-        {' '}
         <Week week={week} />
-        <ScheduleList />
       </div>
+      <ScheduleList />
     </>
   )
 }

@@ -7,11 +7,12 @@ import type { WireSchedule } from '../../../features/schedules/schema.ts'
 import { failureText } from '../../api/failure-text.ts'
 import { useScheduleChanges, useSchedules } from '../../api/schedule-queries.ts'
 import { Button, buttonClass } from '../../components/button/button.tsx'
+import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { useMaySilence } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
-import { matcherInWords } from '../../silences/host-words.ts'
+import { lineText } from '../../silences/line-matchers.ts'
 import { periodText } from '../../silences/period-text.ts'
 import { ScheduleRule } from '../../silences/schedule-link.tsx'
 import { fromWireMatcher } from '../../silences/wire-silence.ts'
@@ -22,15 +23,16 @@ import { SkipButton } from './skip-button.tsx'
 export function ScheduleList() {
   const { data } = useSchedules()
   return (
-    <section className={classes.list} aria-label={t`Schedules`}>
-      <h2>{t`Schedules`}</h2>
+    <TitledCard title={t`Schedules`}>
       {data?.length === 0 && (
-        <p className="quiet">{t`There are no schedules. A schedule repeats a silence, such as for a weekly maintenance window.`}</p>
+        <p
+          className={`${cardRow} quiet`}
+        >{t`There are no schedules. A schedule repeats a silence, such as for a weekly maintenance window.`}</p>
       )}
       {data?.map((schedule) => (
         <ScheduleLine key={schedule.id} schedule={schedule} />
       ))}
-    </section>
+    </TitledCard>
   )
 }
 
@@ -38,15 +40,10 @@ function ScheduleLine({ schedule }: { readonly schedule: WireSchedule }) {
   const { id, comment, createdBy, matchers, problem } = schedule
   const maySilence = useMaySilence()
   return (
-    <article className={classes.schedule}>
+    <article className={`${cardRow} ${classes.schedule}`}>
       <div>
         <strong>{comment}</strong> <span className="quiet">{createdBy}</span>
-        <div className="mono">
-          {matchers
-            .map(fromWireMatcher)
-            .map((each) => matcherInWords(each))
-            .join(', ')}
-        </div>
+        <div>{lineText(matchers.map(fromWireMatcher))}</div>
         <FieldError text={problem && t`Cannot create silences: ${problem}`} />
       </div>
       <div>
@@ -54,11 +51,11 @@ function ScheduleLine({ schedule }: { readonly schedule: WireSchedule }) {
         <NextOccurrences next={schedule.next} />
       </div>
       <div className={classes.actions}>
-        <Link className={buttonClass()} to="/history" search={{ search: [id] }}>{t`History`}</Link>
+        <Link className={buttonClass('text')} to="/history" search={{ search: [id] }}>{t`History`}</Link>
         {maySilence && (
           <>
             <Link
-              className={buttonClass()}
+              className={buttonClass('text')}
               to="/silences/schedules/$scheduleId"
               params={{ scheduleId: id }}
             >{t`Edit`}</Link>
@@ -103,5 +100,5 @@ function DeleteButton({ schedule: { id, ...fields } }: { readonly schedule: Wire
     void save({ ...fields, exceptions }).then(() => toasts.done(t`Undone`), fail)
   }
   const done = (): void => toasts.done(t`Schedule deleted, and its silences expired`, { label: t`Undo`, run: undo })
-  return <Button onClick={() => void remove(id).then(done, fail)}>{t`Delete`}</Button>
+  return <Button variant="text" onClick={() => void remove(id).then(done, fail)}>{t`Delete`}</Button>
 }

@@ -119,6 +119,14 @@ describe('HostResolver', () => {
     expect(await destinationsOf('slow')).toEqual(['192.0.2.2'])
   })
 
+  test('awaits an answer for more than five seconds if resolv.conf says so', bulk, async () => {
+    const { destinationsOf } = await resolverWith(
+      { 'A slow.example.org': () => setTimeout(8000, ['192.0.2.2']) },
+      { options: 'options timeout:30 attempts:1' },
+    )
+    expect(await destinationsOf('slow.example.org')).toEqual(['192.0.2.2'])
+  })
+
   test('names an unknown host in its error', async () => {
     const { resolver } = await resolverWith({})
     await expect(resolver.resolve('missing.invalid')).rejects.toThrow('lookup missing.invalid: no such host')

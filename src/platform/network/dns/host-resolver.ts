@@ -2,7 +2,7 @@
 // process shares, so a few names whose DNS server never answers would block all other connections. HostResolver sends
 // separate DNS queries for each name, so a slow name does not delay other names.
 
-import { Resolver, lookup as systemLookup } from 'node:dns'
+import { Resolver, type ResolverOptions, lookup as systemLookup } from 'node:dns'
 import { readFile, stat } from 'node:fs/promises'
 import { isIP, type LookupFunction } from 'node:net'
 import type { Duration } from '../../../model/time/instant.ts'
@@ -16,6 +16,9 @@ import { namesToQuery, parseResolvConf, type ResolverSettings } from './resolv-c
  * 8305, section 3, recommends 50 ms.
  */
 const resolutionDelay: Duration = 50
+
+/** The longest timeout that resolv.conf allows. Unless it gets this limit, c-ares cuts a timeout to five seconds. */
+const maxTimeout: Duration = 30_000
 
 export interface HostResolverOptions {
   readonly clock: Clock
@@ -108,7 +111,7 @@ export class HostResolver {
     }
     // After three fast answers, c-ares waits only about a second. A new client waits as long as resolv.conf says. It is
     // not used from the start, because it does not know which servers are dead. See docs/HAZARDS.md.
-    const retries = unanswered.map((name) => this.#queryName(createClient(settings), name))
+    const retries = unanswered.map((name) => this.#queryName(createClient(settings, { maxTimeout }), name))
     let timedOut = false
     for (const retry of retries) {
       const answer = await retry
@@ -163,8 +166,8 @@ const loopback: readonly HostAddress[] = [
   { address: '::1', family: 6 },
 ]
 
-function createClient({ timeout, attempts, servers }: ResolverSettings): Resolver {
-  const resolver = new Resolver({ timeout, tries: attempts })
+function createClient({ timeout, attempts, servers }: ResolverSettings, options?: ResolverOptions): Resolver {
+  const resolver = new Resolver({ timeout, tries: attempts, ...options })
   if (servers.length > 0) resolver.setServers(servers)
   return resolver
 }

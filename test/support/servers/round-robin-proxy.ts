@@ -1,13 +1,15 @@
 // A load balancer without affinity: each request goes to the next server.
 
 import { once } from 'node:events'
-import { createServer, request } from 'node:http'
+import { createServer, type RequestListener, request } from 'node:http'
 import type { AddressInfo } from 'node:net'
 
 export interface RoundRobinProxy extends Disposable {
   readonly url: string
   /** The URLs of the servers that get requests. Tests may change it. */
   targets: readonly string[]
+  /** While it is set, it handles new requests in place of the servers. */
+  intercept?: RequestListener | undefined
 }
 
 /**
@@ -17,6 +19,7 @@ export interface RoundRobinProxy extends Disposable {
 export async function roundRobinProxy(targets: readonly string[], prefix = ''): Promise<RoundRobinProxy> {
   let count = 0
   const server = createServer((incoming, outgoing) => {
+    if (proxy.intercept !== undefined) return proxy.intercept(incoming, outgoing)
     const { method, headers, url = '/' } = incoming
     if (!url.startsWith(prefix)) return void outgoing.writeHead(404).end()
     const target = proxy.targets[count++ % proxy.targets.length]

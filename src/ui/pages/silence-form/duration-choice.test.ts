@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { hour } from '../../../model/time/instant.ts'
-import { type DurationChoice, durationText, endTimeOf } from './duration-choice.ts'
+import { hour, minute, second } from '../../../model/time/instant.ts'
+import { type DurationChoice, durationText, endTimeOf, remainingLength } from './duration-choice.ts'
 
 const now = Date.parse('2026-11-20T14:00:00Z')
 const later = Date.parse('2026-11-23T10:00:00Z')
@@ -22,4 +22,16 @@ test.each<[DurationChoice, number, string | undefined, string]>([
   const found = endTimeOf(choice, { start, now, zone: 'UTC' })
   expect(found === undefined ? undefined : new Date(found).toISOString()).toBe(end)
   expect(durationText(choice, { start, now, zone: 'UTC' })).toBe(text)
+})
+
+test.each<[DurationChoice, string, number | undefined]>([
+  [{ kind: 'morning' }, '09:10:20', 23 * hour + 50 * minute],
+  [{ kind: 'morning' }, '22:00:00', 11 * hour],
+  [{ kind: 'for', duration: 4 * hour }, '08:10:00', 3 * hour],
+  [{ kind: 'typed', text: '90s' }, '09:10:20', 90 * second],
+  [{ kind: 'typed', text: '90' }, '22:00:00', undefined],
+  [{ kind: 'until', text: '2026-11-20T09:00' }, '08:00:00', undefined],
+])('at 09:10:20, the remaining length of %j from %s', (choice, start, expected) => {
+  const at = (time: string) => Date.parse(`2026-11-20T${time}Z`)
+  expect(remainingLength(choice, { start: at(start), now: at('09:10:20'), zone: 'UTC' })).toBe(expected)
 })

@@ -93,6 +93,7 @@ test('values with "or" become a list when the suggestion is accepted', async () 
   await using opened = await fixture.open('/silences/new')
   const { page } = opened
   await enter(page, 'namespace=payments or staging')
+  await page.getByText('"payments or staging"', { exact: true }).waitFor()
   await expectButton(page, 'Silence future alerts for 1 h')
   await page.getByRole('button', { name: 'namespace="payments" or "staging"' }).click()
   await expectButton(page, 'Silence 2 alerts for 1 h')

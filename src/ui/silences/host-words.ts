@@ -36,9 +36,9 @@ export function hostName({ name, domain }: ListedHost): string {
   return valueInWords(name + domain)
 }
 
-/** Returns a value in quotes only if it could be misread without them, as in `a=""`, `a="b, c"` or `a="~b"`. */
+/** Returns a value in quotes only if it could be misread without them, as in `a=""`, `a="b or c"` or `a="~b"`. */
 export function valueInWords(value: string): string {
-  return /^$|^[\s~=]|\s$|[,"']/.test(value) ? JSON.stringify(value) : value
+  return /^$|^[\s~=]|\s$|[,"']| (?:or|或) /.test(value) ? JSON.stringify(value) : value
 }
 
 /** Returns a text such as `db-1, db-2`. Hosts after `maxHosts` are only counted. */

@@ -158,7 +158,7 @@ describe('a new silence', () => {
     await button(page).click()
     await page.getByText('The end is in the past.').waitFor()
     await page.getByLabel(/^End/).fill(end)
-    expect(await button(page).innerText()).toBe('Silence 6 alerts')
+    expect(await button(page).innerText()).toBe('Plan silence: 6 alerts for 2 h')
     await page.getByText(new RegExp(`^\\w{3} \\d.* ${start.slice(11)} to .*${end.slice(11)}, for 2 h\\.$`)).waitFor()
     await button(page).click()
     await expect.poll(async () => (await all()).length).toBe(1)

@@ -58,6 +58,24 @@ test('a new silence starts blank, while Back and a reload keep a draft', async (
   expect(await page.getByLabel('Comment').inputValue()).toBe('abandoned')
 })
 
+test('Back and a reload keep a draft that has no matcher yet', async () => {
+  await using opened = await fixture.open('/silences')
+  const { page } = opened
+  const leave = async () => {
+    await page.getByRole('link', { name: /^Silences/ }).click()
+    await page.getByRole('link', { name: 'Calendar' }).waitFor()
+  }
+  await page.getByRole('link', { name: 'New silence' }).click()
+  await choose(page, 'Later')
+  await leave()
+  await page.goBack()
+  await page.reload()
+  await expectButton(page, 'Plan silence: future alerts for 1 h')
+  await leave()
+  await page.getByRole('link', { name: 'New silence' }).click()
+  await expectButton(page, 'Silence future alerts for 1 h')
+})
+
 test('replacing the only matcher keeps the draft, but a link to a new silence in the open form does not', async () => {
   await using opened = await fixture.open('/silences/new')
   const { page } = opened

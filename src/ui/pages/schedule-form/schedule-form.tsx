@@ -1,7 +1,7 @@
 // The form of a schedule. It shares its layout, and all fields except the times, with the form of a silence.
 
 import { t } from '@lingui/core/macro'
-import { useNavigate, useRouter } from '@tanstack/react-router'
+import { useNavigate } from '@tanstack/react-router'
 import { useState } from 'react'
 import type { WirePostableSilence } from '../../../api/v2/schema.ts'
 import type { WireRecurrence, WireSchedule } from '../../../features/schedules/schema.ts'
@@ -13,7 +13,7 @@ import { hasSameMatchers } from '../../silences/wire-silence.ts'
 import { postableFromDraft, type SilenceDraft } from '../silence-form/draft.ts'
 import { DraftForm } from '../silence-form/draft-form.tsx'
 import { useDraft } from '../silence-form/use-draft.ts'
-import { discardStoredEdits, useStoredEdits } from '../silence-form/use-stored-edits.ts'
+import { discardStoredEdits, useBlankFormName, useStoredEdits } from '../silence-form/use-stored-edits.ts'
 import { OccurrencePreview } from './occurrence-preview.tsx'
 import { type RecurrenceDraft, RecurrenceFields, recurrenceDraftOf, recurrenceOf } from './recurrence-fields.tsx'
 
@@ -32,9 +32,8 @@ export function ScheduleForm({ id, initialSilence, initialRecurrence, silenceDra
   const { save } = useScheduleChanges()
   const { refetch } = useSchedules()
   const [initial] = useState(initialSilence)
-  // A blank form belongs to its entry in the browser's history, which Back and a reload keep, but a link does not.
-  const [historyKey] = useState(useRouter().history.location.state.key)
-  const name = `schedule ${id || formatFilters(initial.chips).join() || historyKey}`
+  const blankName = useBlankFormName()
+  const name = `schedule ${id || formatFilters(initial.chips).join() || blankName}`
   const draftState = useDraft(initial, [name])
   const { validated, change } = draftState
   const storedTimes = useStoredEdits<RecurrenceDraft>([`times of ${name}`])

@@ -14,6 +14,7 @@ import { chosenDraft, hasChoice } from './choice/chosen-draft.ts'
 import { draftFromUrl, type SilenceDraft } from './draft.ts'
 import { SilenceForm } from './silence-form.tsx'
 import { useDraft } from './use-draft.ts'
+import { useBlankFormName } from './use-stored-edits.ts'
 
 export function NewSilencePage() {
   const params = useSearch({ strict: false }) as SearchParams // parseUrlSearch returns SearchParams
@@ -22,12 +23,10 @@ export function NewSilencePage() {
   const url = formatUrlSearch(params)
   const [form, setForm] = useState<OpenForm>({ key: 0, url, urls: [url] })
   if (url !== form.url) setForm(formAt(url, form))
-  const { key } = form
-  // Every "New silence" link has the empty URL, so no draft is stored under it.
-  const urls = form.urls.filter((each) => each !== '')
+  const { key, urls } = form
   const showInUrl = (chips: readonly Chip[]): void => {
     const search = { ...params, filter: formatFilters(chips) }
-    setForm({ ...form, urls: [...form.urls, formatUrlSearch(search)] })
+    setForm({ ...form, urls: [...urls, formatUrlSearch(search)] })
     void navigate({ to: '/silences/new', search, replace: true })
   }
   return (
@@ -75,7 +74,9 @@ function NewSilence({ urls, params, choiceAmong, onChips }: NewSilenceProps) {
     }),
     [params, choiceAmong, creator, timeZone],
   )
-  const draftState = useDraft(initial, urls)
+  const blankName = useBlankFormName()
+  const names = urls.map((url) => url || blankName)
+  const draftState = useDraft(initial, names)
   const change = (changed: Partial<SilenceDraft>): void => {
     draftState.change(changed)
     if (changed.chips !== undefined) onChips?.(changed.chips)

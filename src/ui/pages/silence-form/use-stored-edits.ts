@@ -1,5 +1,6 @@
 // Keeps what the user has changed in a form in the storage of the browser's tab, so that it outlasts Back and a reload.
 
+import { useRouter } from '@tanstack/react-router'
 import { useLayoutEffect, useState } from 'react'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
 import { useServices } from '../../services.tsx'
@@ -24,7 +25,7 @@ interface StoredEdits<Content> {
 const keyOf = (name: string): string => `tocsin-draft ${name}`
 
 /**
- * @param names identify the form. It has several if its URL follows the edits. Without any, nothing is stored
+ * @param names identify the form. It has several if its URL follows the edits
  * @param revive restores what JSON cannot hold
  */
 export function useStoredEdits<Content>(
@@ -34,9 +35,8 @@ export function useStoredEdits<Content>(
   const { clock } = useServices()
   const [restored] = useState(() =>
     attempt(() => {
-      if (names[0] === undefined) return undefined
       // JSON has no undefined, so it is stored as null.
-      const stored: Stored<Content> = JSON.parse(sessionStorage.getItem(keyOf(names[0])) ?? '')
+      const stored: Stored<Content> = JSON.parse(sessionStorage.getItem(keyOf(names[0] ?? '')) ?? '')
       const edits = Object.fromEntries(Object.entries(stored.edits).map(([name, value]) => [name, value ?? undefined]))
       return clock.now() - stored.at < maxAge ? { ...stored, edits: revive({ ...stored.edits, ...edits }) } : undefined
     }),
@@ -57,6 +57,15 @@ export function useStoredEdits<Content>(
       for (const name of allNames) attempt(() => sessionStorage.removeItem(keyOf(name)))
     },
   }
+}
+
+/**
+ * Returns a name for a form that begins blank, and so has the same URL as every other. The name is that of its entry in
+ * the browser's history, which Back and a reload keep, but another click on "New silence" does not.
+ */
+export function useBlankFormName(): string {
+  const [key] = useState(useRouter().history.location.state.key)
+  return `blank ${key}`
 }
 
 /** Removes the edits of a form that is not open, under all of its names. */

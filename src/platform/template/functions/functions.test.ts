@@ -1,5 +1,4 @@
-// Functions that are newer than the Alertmanager whose results were recorded. The expected results come from a later
-// version's source.
+// Functions that Alertmanager has had since 0.34 or 0.35. test/compatibility/templates has the recorded cases.
 
 import { describe, expect, test } from 'vitest'
 import { TemplateSet } from '../template-set.ts'
@@ -48,6 +47,9 @@ describe('toDate and mustToDate', () => {
     ['06', '69', '1969-01-01 00:00:00 +0000 UTC'],
     ['2006-002', '2024-061', '2024-03-01 00:00:00 +0000 UTC'],
     ['15:04:05.000', '01:02:03.456', '0000-01-01 01:02:03.456 +0000 UTC'],
+    ['05 .0', '20,5 .1', '0000-01-01 00:00:20.1 +0000 UTC'],
+    ['PM pm', 'AM pm', '0000-01-01 00:00:00 +0000 UTC'],
+    ['MST', '-3', '0000-01-01 00:00:00 +0000 -3'],
     ['15:04:05', '01:02:03.4', '0000-01-01 01:02:03.4 +0000 UTC'],
   ])('%s %s', (layout, text, expected) => {
     expect(rendered(`{{ toDate "${layout}" "${text}" }}`)).toBe(expected)
@@ -64,6 +66,10 @@ describe('toDate and mustToDate', () => {
     ['15:04 MST', '12:00 xyz', 'parsing time "12:00 xyz" as "15:04 MST": cannot parse "xyz" as "MST"'],
     ['2006-002', '2023-366', 'parsing time "2023-366": day-of-year out of range'],
     ['-0700', '+2500', 'parsing time "+2500": time zone offset hour out of range'],
+    ['-0700', '+6161', 'parsing time "+6161": time zone offset hour out of range'],
+    ['06', '+5', 'parsing time "+5" as "06": cannot parse "+5" as "06"'],
+    ['2 at 3', '1 as 2', 'parsing time "1 as 2" as "2 at 3": cannot parse "s 2" as "t "'],
+    ['MST', 'GMT+003', 'parsing time "GMT+003": extra text: "+003"'],
     ['2006', 'é', 'parsing time "\\xc3\\xa9" as "2006": cannot parse "\\xc3\\xa9" as "2006"'],
   ])('%s %s fails', (layout, text, message) => {
     expect(rendered(`{{ toDate "${layout}" "${text}" }}`)).toBe('0001-01-01 00:00:00 +0000 UTC')

@@ -1,37 +1,28 @@
-// The template function routeLabels. It returns the value of a route label, which may be a template that uses other
-// route labels. This file follows routeLabelResolver in Alertmanager's template/template.go.
+// Renders the labels of a route on demand. They are templates, and can use each other with `routeLabels "team"`.
 
 import type { Value } from '../../formats/go/value/value.ts'
 import { routeLabelsOf } from './data.ts'
 
-/** Renders a text. If the text calls the template function routeLabels, `resolve` provides the result. */
-type Render = (text: string, resolve: (name: string) => string) => string
+type Resolver = (name: string) => string
 
 /**
  * Returns a function that returns the value of a route label, or '' if the label does not exist. Each label is rendered
  * at most once. The function throws an Error if labels refer to each other in a cycle.
+ * @param render renders a label's text, and asks `resolve` for the labels that the text uses
  */
-export function routeLabelResolver(data: Value, render: Render): (name: string) => string {
+export function routeLabelResolver(data: Value, render: (text: string, resolve: Resolver) => string): Resolver {
   const { labels, areRendered } = routeLabelsOf(data)
-  const rendered = new Map<string, string>()
-  const underway: string[] = []
-  const resolve = (name: string): string => {
-    const text = labels.get(name)
-    if (typeof text !== 'string') return ''
-    if (areRendered) return text
-    const known = rendered.get(name)
-    if (known !== undefined) return known
-    if (underway.includes(name)) {
-      throw new Error(`route label cycle detected: ${[...underway, name].join(' -> ')}`)
-    }
-    underway.push(name)
-    try {
-      const value = render(text, resolve)
-      rendered.set(name, value)
-      return value
-    } finally {
-      underway.pop()
-    }
+  const textOf: Resolver = (name) => String(labels.get(name) ?? '')
+  if (areRendered) return textOf
+  const values = new Map<string, string>()
+
+  /** @param dependents the labels that wait for this one, outermost first */
+  function valueFor(dependents: readonly string[], name: string): string {
+    const chain = [...dependents, name]
+    if (dependents.includes(name)) throw new Error(`route label cycle detected: ${chain.join(' -> ')}`)
+    const value = values.get(name) ?? render(textOf(name), (used) => valueFor(chain, used))
+    values.set(name, value)
+    return value
   }
-  return resolve
+  return (name) => valueFor([], name)
 }

@@ -1,21 +1,11 @@
-// The template functions base64encode and base64decode. Like Go's base64.URLEncoding, they use the URL-safe alphabet
-// with padding.
+// The template functions base64encode and base64decode. They use the alphabet for URLs, with padding (RFC 4648, 5).
 
 import { bytesOf, textOf } from '../../../formats/go/text/go-string.ts'
 
-const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
-
+/** Encodes the bytes of a text. */
 export function encodeBase64(text: string): string {
-  const bytes = bytesOf(text)
-  let encoded = ''
-  for (let i = 0; i < bytes.length; i += 3) {
-    const [a = 0, b = 0, c = 0] = bytes.subarray(i, i + 3)
-    const bits = (a << 16) | (b << 8) | c
-    const left = Math.min(bytes.length - i, 3)
-    for (let digit = 0; digit <= left; digit++) encoded += alphabet[(bits >> (18 - digit * 6)) & 63]
-    encoded += '='.repeat(3 - left)
-  }
-  return encoded
+  const digits = Buffer.from(bytesOf(text)).toString('base64url')
+  return digits.padEnd(Math.ceil(digits.length / 4) * 4, '=')
 }
 
 /**
@@ -23,57 +13,24 @@ export function encodeBase64(text: string): string {
  * @throws an Error with Go's message, which has the position of the invalid byte
  */
 export function decodeBase64(text: string): string {
-  const input = bytesOf(text)
-  const decoded: number[] = []
-  let at = 0
-  while (at < input.length) at = decodeFour(input, at, decoded)
-  return textOf(Uint8Array.from(decoded))
+  // Node's decoder skips whatever is invalid, so the text is checked first.
+  const position = invalidPosition(text)
+  if (position !== undefined) throw new Error(`illegal base64 data at input byte ${position}`)
+  return textOf(Buffer.from(text, 'base64url'))
 }
 
-/** Decodes up to four digits from `start`, appends their bytes, and returns the position of the next four. */
-function decodeFour(input: Uint8Array, start: number, decoded: number[]): number {
-  const digits: number[] = []
-  let at = start
-  while (digits.length < 4) {
-    if (at === input.length) {
-      if (digits.length === 0) return at
-      throw corrupt(at - digits.length)
-    }
-    const character = String.fromCharCode(input[at++] as number)
-    const digit = alphabet.indexOf(character)
-    if (digit >= 0) digits.push(digit)
-    else if (character === '=') {
-      at = skipPadding(input, at, digits.length)
-      break
-    } else if (character !== '\n' && character !== '\r') throw corrupt(at - 1)
-  }
-  const [a = 0, b = 0, c = 0, d = 0] = digits
-  const bytes = [(a << 2) | (b >> 4), ((b & 15) << 4) | (c >> 2), ((c & 3) << 6) | d]
-  for (const byte of bytes.slice(0, digits.length - 1)) decoded.push(byte)
-  return at
-}
+/** The digits, and up to two padding signs. Line breaks may be anywhere. */
+const form = /^([\w\r\n-]*)(=[\r\n]*)?(=[\r\n]*)?/
 
-/**
- * Checks the text after the first `=`. If there were only two digits before it, a second `=` is required. Nothing else
- * may follow, except line breaks. Returns the end of the text.
- */
-function skipPadding(input: Uint8Array, start: number, digits: number): number {
-  let at = start
-  const skipBreaks = (): void => {
-    while (input[at] === 10 || input[at] === 13) at++
-  }
-  if (digits < 2) throw corrupt(at - 1)
-  if (digits === 2) {
-    skipBreaks()
-    if (at === input.length) throw corrupt(at)
-    if (input[at] !== 0x3d) throw corrupt(at - 1)
-    at++
-  }
-  skipBreaks()
-  if (at < input.length) throw corrupt(at)
-  return at
-}
-
-function corrupt(at: number): Error {
-  return new Error(`illegal base64 data at input byte ${at}`)
+/** Returns the position that Go reports for an invalid text. Only ASCII precedes it, so characters count as bytes. */
+function invalidPosition(text: string): number | undefined {
+  const [, digits = '', ...signs] = form.exec(text) ?? []
+  const inLastGroup = digits.replace(/[\r\n]+/g, '').length % 4
+  const required = inLastGroup < 2 ? 0 : 4 - inLastGroup
+  const padding = signs.slice(0, required).filter((sign) => sign !== undefined)
+  const end = digits.length + padding.join('').length
+  const isHalfPadded = required === 2 && padding.length === 1
+  if (end < text.length) return isHalfPadded ? end - 1 : end
+  if (isHalfPadded) return end
+  return inLastGroup > 0 && padding.length === 0 ? end - inLastGroup : undefined
 }

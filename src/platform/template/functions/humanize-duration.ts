@@ -1,14 +1,16 @@
-// The template function humanizeDuration, which formats seconds for people.
-// This file follows HumanizeDuration in prometheus/common (helpers/templates).
+// The template function humanizeDuration, which prints 3725 as `1h 2m 5s`, and 0.25 as `250ms`.
 
-import { sprintf } from '../../../formats/go/format/printf.ts'
+import { formatFloat } from '../../../formats/go/format/float-text.ts'
 import { durationType, inUnits } from '../../../formats/go/time/duration-type.ts'
-import { integerIn, typeName } from '../../../formats/go/value/inspect-value.ts'
-import { Scalar, type Value } from '../../../formats/go/value/value.ts'
+import { typeName } from '../../../formats/go/value/inspect-value.ts'
+import { int64Type, Scalar, uint64Type, type Value } from '../../../formats/go/value/value.ts'
 import { parseFloat64 } from './parse-float.ts'
 
-const second = 1_000_000_000n
-const smallUnits = ['m', 'u', 'n', 'p', 'f', 'a', 'z', 'y'] as const
+/** The units of a duration of at least a minute, in seconds. */
+const wholeUnits = { d: 86_400n, h: 3600n, m: 60n, s: 1n }
+
+/** The units of shorter durations. Each is a thousandth of the previous one. */
+const decimalUnits = ['s', 'ms', 'us', 'ns', 'ps', 'fs', 'as', 'zs', 'ys']
 
 /**
  * Formats seconds, which can be a number, a numeric string or a Go duration.
@@ -16,43 +18,33 @@ const smallUnits = ['m', 'u', 'n', 'p', 'f', 'a', 'z', 'y'] as const
  */
 export function humanizeDuration(value: Value): string {
   const seconds = secondsIn(value)
-  if (!Number.isFinite(seconds)) return sprintf('%.4g', [seconds])
-  if (seconds === 0) return sprintf('%.4gs', [seconds])
-  return Math.abs(seconds) >= 1 ? longText(seconds) : shortText(seconds)
-}
-
-function longText(seconds: number): string {
-  const sign = seconds < 0 ? '-' : ''
+  if (!Number.isFinite(seconds)) return formatFloat(seconds, 'g', -1)
   const size = Math.abs(seconds)
-  // Go converts a value outside of int64 to the smallest int64.
-  const whole = size < 2 ** 63 ? BigInt(Math.trunc(size)) : -(2n ** 63n)
-  const s = whole % 60n
-  const m = (whole / 60n) % 60n
-  const h = (whole / 3600n) % 24n
-  const d = whole / 86400n
-  if (d !== 0n) return `${sign}${d}d ${h}h ${m}m ${s}s`
-  if (h !== 0n) return `${sign}${h}h ${m}m ${s}s`
-  if (m !== 0n) return `${sign}${m}m ${s}s`
-  return `${sign}${sprintf('%.4gs', [size])}`
+  return size < 60 ? inOneUnit(seconds, 0) : `${seconds < 0 ? '-' : ''}${inWholeUnits(size)}`
 }
 
-function shortText(seconds: number): string {
-  let size = seconds
-  let prefix = ''
-  for (const unit of smallUnits) {
-    if (Math.abs(size) >= 1) break
-    prefix = unit
-    size *= 1000
+function inOneUnit(amount: number, unit: number): string {
+  const isTooSmall = amount !== 0 && Math.abs(amount) < 1 && unit + 1 < decimalUnits.length
+  return isTooSmall ? inOneUnit(amount * 1000, unit + 1) : `${formatFloat(amount, 'g', 4)}${decimalUnits[unit]}`
+}
+
+function inWholeUnits(seconds: number): string {
+  // In Alertmanager on x86-64, a number that is too large for an int64 becomes the smallest one.
+  let rest = BigInt(seconds < 2 ** 63 ? Math.trunc(seconds) : -(2 ** 63))
+  const parts: string[] = []
+  for (const [unit, size] of Object.entries(wholeUnits)) {
+    if (parts.length > 0 || rest / size !== 0n) parts.push(`${rest / size}${unit}`)
+    rest %= size
   }
-  return `${sprintf('%.4g', [size])}${prefix}s`
+  return parts.join(' ')
 }
 
 function secondsIn(value: Value): number {
-  if (typeof value === 'number') return value
   if (typeof value === 'string') return parseFloat64(value)
-  const integer = integerIn(value)
-  const type = typeName(value)
-  if (integer !== undefined && value instanceof Scalar && value.type === durationType) return inUnits(integer, second)
-  if (integer !== undefined && ['int', 'int64', 'uint64'].includes(type)) return Number(integer)
-  throw new Error(`can't convert ${type} to float`)
+  if (typeof value === 'number' || typeof value === 'bigint') return Number(value)
+  if (value instanceof Scalar && typeof value.value === 'bigint') {
+    if (value.type === durationType) return inUnits(value.value, 1_000_000_000n)
+    if (value.type === int64Type || value.type === uint64Type) return Number(value.value)
+  }
+  throw new Error(`can't convert ${typeName(value)} to float`)
 }

@@ -58,8 +58,9 @@ function ofText(call: (text: string) => Value): GoFunction {
   return { parameters: [stringType], call: ([text]) => call(text as string) }
 }
 
-const spaces = '[\\t\\n\\v\\f\\r \\u0085\\u00a0\\u1680\\u2000-\\u200a\\u2028\\u2029\\u202f\\u205f\\u3000]*'
-const outerSpace = new RegExp(`^${spaces}|${spaces}$`, 'g')
+const space = '[\\t\\n\\v\\f\\r \\u0085\\u00a0\\u1680\\u2000-\\u200a\\u2028\\u2029\\u202f\\u205f\\u3000]'
+// Without the lookbehind, the search would start again at each character of a long run of spaces within the text.
+const outerSpace = new RegExp(`^${space}+|(?<!${space})${space}+$`, 'g')
 
 /** Removes white space at both ends. Go's definition of white space differs from that of JavaScript's trim. */
 function trimSpace(text: string): string {

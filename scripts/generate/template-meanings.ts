@@ -21,7 +21,7 @@ export const dataMeanings: readonly { title: string; type: GoType; meanings: Rea
     type: dataType,
     meanings: {
       Receiver: "The receiver's name. As in Alertmanager, characters such as `.` and `+` are escaped with a backslash.",
-      Status: '`firing` if at least one alert is firing, otherwise `resolved`.',
+      Status: '`resolved` once all alerts in the notification are resolved, and `firing` until then.',
       Alerts: 'The [list of alerts](#the-list-of-alerts). Loop over them with `{{ range .Alerts }}`.',
       NotificationReason: 'Why the notification is sent, such as `first notification` or `repeat interval elapsed`.',
       GroupLabels: 'The [labels](#labels-and-annotations) used to group the alerts (`group_by`).',

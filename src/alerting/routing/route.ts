@@ -140,14 +140,19 @@ function grouping(config: RouteConfig, from: Inherited): Pick<Inherited, 'groupB
  * `continue` ends the search among its siblings. The list is empty if the root does not match.
  */
 export function matchRoutes(root: Route, labels: LabelSet): readonly Route[] {
-  if (!matchAll(root.matchers, labels)) return []
   const found: Route[] = []
-  for (const child of root.routeIndex.candidates(labels)) {
-    const matches = matchRoutes(child, labels)
-    found.push(...matches)
-    if (matches.length > 0 && !child.continue) break
+  /** Searches sibling routes. Returns true if the alert is assigned to one of them, or to a descendant. */
+  const search = (siblings: readonly Route[]): boolean => {
+    const before = found.length
+    for (const route of siblings) {
+      if (!matchAll(route.matchers, labels)) continue
+      if (!search(route.routeIndex.candidates(labels))) found.push(route)
+      if (!route.continue) break
+    }
+    return found.length > before
   }
-  return found.length > 0 ? found : [root]
+  search([root])
+  return found
 }
 
 /** Returns the labels of an alert's group: those that the route groups by, as far as the alert has them. */

@@ -67,6 +67,7 @@ test('the name of a webhook output has no secrets', () => {
 test.each([
   ['when it has enough events', { batchMaxEvents: 2 }, ['[1,2]', '[3]']],
   ['when it has enough bytes', { batchMaxBytes: 5 }, ['[1,2]', '[3]']],
+  ['when its events and their commas reach the limit', { batchMaxBytes: 4 }, ['[1,2]', '[3]']],
   ['after some time', {}, ['[1,2,3]']],
 ])('a batch is posted %s', async (_, limits, expected) => {
   const { output, clock, bodies } = open({ batch: true, ...limits })

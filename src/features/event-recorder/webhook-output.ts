@@ -34,7 +34,8 @@ export class WebhookOutput implements EventOutput {
   readonly #requests: PQueue
   /** The events of the next batch. Without `batch: true`, it is always empty. */
   #batch: SerializedEvent[] = []
-  #batchSize = 0
+  /** How many more bytes the next batch may have. */
+  #roomInBatch = 0
   #batchTimer: Timer | undefined
   /** The number of events that have been accepted, but neither delivered nor given up. */
   #waiting = 0
@@ -79,13 +80,16 @@ export class WebhookOutput implements EventOutput {
 
   #addToBatch(event: SerializedEvent, { maxEvents, maxBytes, flushInterval }: BatchSettings): void {
     const { clock } = this.#options
-    // Each event is followed by a comma or by the closing bracket.
-    const size = Buffer.byteLength(event.json) + 1
-    if (this.#batch.length > 0 && this.#batchSize + size > maxBytes) this.#sendBatch()
+    const size = Buffer.byteLength(event.json) + ','.length
+    // An event that is larger than the limit is posted alone.
+    if (size > this.#roomInBatch) this.#sendBatch()
+    if (this.#batch.length === 0) {
+      this.#roomInBatch = maxBytes
+      this.#batchTimer = clock.at(clock.now() + flushInterval, () => this.#sendBatch())
+    }
     this.#batch.push(event)
-    this.#batchSize += size
-    if (this.#batch.length >= maxEvents || this.#batchSize >= maxBytes) this.#sendBatch()
-    else this.#batchTimer ??= clock.at(clock.now() + flushInterval, () => this.#sendBatch())
+    this.#roomInBatch -= size
+    if (this.#roomInBatch <= 0 || this.#batch.length >= maxEvents) this.#sendBatch()
   }
 
   #sendBatch(): void {
@@ -94,7 +98,6 @@ export class WebhookOutput implements EventOutput {
     if (this.#batch.length === 0) return
     this.#enqueue(`[${this.#batch.map(({ json }) => json).join(',')}]`, this.#batch.length)
     this.#batch = []
-    this.#batchSize = 0
   }
 
   #enqueue(body: string, events: number): void {

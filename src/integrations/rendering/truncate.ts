@@ -3,20 +3,12 @@
 import { goJson, type JsonValue } from '../../formats/go/json.ts'
 
 const ellipsis = '…'
-/**
- * The number of bytes of the ellipsis in UTF-8. truncateRunes compares this number with a limit in characters, although
- * the units differ, because Alertmanager does so, too.
- */
-const ellipsisBytes = 3
 
 /** Truncates a text to `limit` characters (code points), including the ellipsis. */
 export function truncateRunes(text: string, limit: number): string {
-  // A text never has more code points than UTF-16 units. This check avoids the slow counting of code points for most
-  // texts.
   if (text.length <= limit) return text
-  const runes = [...text]
-  if (runes.length <= limit) return text
-  return limit <= ellipsisBytes ? runes.slice(0, limit).join('') : `${runes.slice(0, limit - 1).join('')}${ellipsis}`
+  // As in Alertmanager, the shortest texts get no ellipsis.
+  return truncateTo(text, codePoints(limit), limit > 3 ? ellipsis : '')
 }
 
 /** A service's limit for a text. The size of a text must be the sum of the sizes of its characters. */

@@ -36,23 +36,16 @@ export function parseClassicMatcher(text: string, create = createMatcher): Match
  * blank.
  */
 function splitAtCommas(text: string): string[] {
-  const parts: string[] = []
-  let part = ''
-  let quoted = false
-  let escaped = false
-  for (const character of text) {
-    if (character === ',' && !quoted) {
-      // Alertmanager does not reset `escaped` at a comma, so neither does this parser.
-      parts.push(part)
-      part = ''
-      continue
-    }
-    if (character === '"' && !escaped) quoted = !quoted
-    // A comma in quotes does not reset `escaped` either.
-    if (character !== ',') escaped = character === '\\' && !escaped
-    part += character
-  }
-  const last = trimSpace(part)
+  // Escapes and quoted texts are masked, so that the remaining commas are the separators. As in Alertmanager, a
+  // backslash reaches across commas: the quote in `\,"` is escaped.
+  const masked = text.replace(/\\(,*)["\\]/g, '_$1_').replace(/"[^"]*"?/g, (quoted) => '_'.repeat(quoted.length))
+  let start = 0
+  const parts = masked.split(',').map(({ length }) => {
+    const part = text.slice(start, start + length)
+    start += length + 1
+    return part
+  })
+  const last = trimSpace(parts.pop() ?? '')
   return last === '' ? parts : [...parts, last]
 }
 

@@ -8,14 +8,17 @@ import type { TlsConfig } from '../../schema/http-client/tls.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-/** Files with certificate authorities. Only the first readable file is used. */
+/**
+ * Where systems keep their bundle of certificate authorities. Only the first readable file is used, so the order is the
+ * same as in Alertmanager.
+ */
 const usualFiles = [
-  '/etc/ssl/certs/ca-certificates.crt', // Debian, Ubuntu, Alpine
-  '/etc/pki/tls/certs/ca-bundle.crt', // Fedora, RHEL 6
-  '/etc/ssl/ca-bundle.pem', // openSUSE
-  '/etc/pki/tls/cacert.pem', // OpenELEC
-  '/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem', // RHEL 7
-  '/etc/ssl/cert.pem', // Alpine, macOS
+  '/etc/ssl/certs/ca-certificates.crt',
+  '/etc/pki/tls/certs/ca-bundle.crt',
+  '/etc/ssl/ca-bundle.pem',
+  '/etc/pki/tls/cacert.pem',
+  '/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem',
+  '/etc/ssl/cert.pem',
 ]
 
 /** Directories with certificate authorities. All of them are used, in addition to the file. */

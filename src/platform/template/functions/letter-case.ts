@@ -11,57 +11,27 @@ export function toLower(text: string): string {
   return isAscii(text) ? text.toLowerCase() : mapped(text, lowerOf)
 }
 
-function isCased(character: string): boolean {
-  return /^\p{Cased}$/u.test(character)
-}
+/** Letters, digits, marks and connectors. */
+const wordCharacters = String.raw`\p{Cased}\p{L}\p{M}\p{Nd}\p{Nl}\p{Pc}\p{Cf}`
 
-/** Tests for letters, digits, marks and connectors. Any other character ends a word, unless it matches `midWord`. */
-function isOfWord(character: string): boolean {
-  return /^[\p{L}\p{M}\p{Nd}\p{Nl}\p{Pc}\p{Cf}]$/u.test(character)
-}
+/** Punctuation that can be inside a word, as in `node's` and `example.org`. */
+const innerPunctuation = ".:'\u00b7\u0387\u055f\u05f4\u2018\u2019\u2024\u2027\ufe13\ufe52\ufe55\uff07\uff0e\uff1a"
 
-/** Characters that end a word only if two of them are adjacent. */
-const midWord = /^[.:'\u00b7\u0387\u055f\u05f4\u2018\u2019\u2024\u2027\ufe13\ufe52\ufe55\uff07\uff0e\uff1a]$/
+/** Any other character separates words, and so do two of those punctuation marks in a row. */
+const wordSeparator = new RegExp(`([^${wordCharacters}${innerPunctuation}]|[${innerPunctuation}]{2})`, 'u')
 
 /**
  * Converts the first letter of each word to title case, and all others to lower case, like Go's
  * golang.org/x/text/cases.Title.
  */
 export function title(text: string): string {
-  let result = ''
-  let isInside = false
-  let afterMid = false
-  let word = ''
-  const endWord = (): void => {
-    // A capital sigma at the end of a word becomes ς. JavaScript only converts it correctly if it receives the whole
-    // word.
-    result += lowered(word)
-    word = ''
-  }
-  for (const character of text.toWellFormed()) {
-    const isMid = midWord.test(character)
-    if (afterMid && isMid) {
-      endWord()
-      isInside = false
-    }
-    if (isCased(character)) {
-      if (isInside) word += character
-      else {
-        endWord()
-        result += titleOf(character)
-        isInside = true
-      }
-    } else {
-      word += character
-      if (!isMid && !isOfWord(character)) {
-        endWord()
-        isInside = false
-      }
-    }
-    afterMid = isMid
-  }
-  endWord()
-  return result
+  return text.toWellFormed().split(wordSeparator).map(capitalized).join('')
+}
+
+function capitalized(word: string): string {
+  const first = /\p{Cased}/u.exec(word)
+  if (first === null) return word
+  return word.slice(0, first.index) + titleOf(first[0]) + lowered(word.slice(first.index + first[0].length))
 }
 
 /**

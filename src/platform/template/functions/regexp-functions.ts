@@ -96,24 +96,25 @@ function replaceAll(
   { replacement, context }: { readonly replacement: string; readonly context: CallContext },
 ): string {
   const matcher = compiled.matcher(text)
-  let expand: Expansion | undefined
-  let result = ''
-  let lastEnd = 0
-  let search = 0
-  while (search <= text.length) {
-    // To find even a short match, the engine may have to read the text to its end.
-    context.spendOnMatch(workOf(size, text.length - search))
-    if (!matcher.find(search)) break
-    expand ??= expansion(replacement)
-    const start = matcher.start()
-    const end = matcher.end()
-    result += text.slice(lastEnd, start)
-    if (end > lastEnd || start === 0) result += expand(matcher)
-    lastEnd = end
-    const width = (text.codePointAt(search) ?? 0) > 0xffff ? 2 : 1
-    search = Math.max(end, search + width)
+  const expand = expansion(replacement)
+  // Each search can read the whole rest of the text.
+  const findsMatch = (from: number): boolean => {
+    if (from > text.length) return false
+    context.spendOnMatch(workOf(size, text.length - from))
+    return matcher.find(from)
   }
-  return result + text.slice(lastEnd)
+  let result = ''
+  let replacedUntil: number | undefined
+  for (let from = 0; findsMatch(from); from = Math.max(matcher.end(), afterCharacter(text, from))) {
+    if (matcher.end() === replacedUntil) continue
+    result += text.slice(replacedUntil, matcher.start()) + expand(matcher)
+    replacedUntil = matcher.end()
+  }
+  return result + text.slice(replacedUntil)
+}
+
+function afterCharacter(text: string, index: number): number {
+  return index + ((text.codePointAt(index) ?? 0) > 0xffff ? 2 : 1)
 }
 
 /**

@@ -80,11 +80,11 @@ function formRequest(
  * Adds `endpoint_params`. The only existing parameter that they may replace is the grant type, because some servers
  * have their own name for it.
  */
-function addParameters(form: URLSearchParams, oauth2: OAuth2Config): void {
-  for (const [name, value] of oauth2.endpointParams) {
-    if (form.has(name) && name !== 'grant_type') throw new Error(`oauth2: cannot overwrite parameter "${name}"`)
-    form.set(name, value)
-  }
+function addParameters(form: URLSearchParams, { endpointParams }: OAuth2Config): void {
+  const reserved = new Set(form.keys()).difference(new Set(['grant_type']))
+  const conflict = endpointParams.keys().find((name) => reserved.has(name))
+  if (conflict !== undefined) throw new Error(`oauth2: cannot overwrite parameter "${conflict}"`)
+  for (const [name, value] of endpointParams) form.set(name, value)
 }
 
 function sign(token: {

@@ -1,8 +1,8 @@
 // Compares the parsing of command lines with the recorded results of a real Alertmanager (record-cli.ts).
 
 import { expect, test } from 'vitest'
-import { type ParsedOptions, parseOptions } from '../../../src/app/options.ts'
-import { type FlagLine, flagLines } from './command-lines.ts'
+import { type Environment, type ParsedOptions, parseOptions, systemEnvironment } from '../../../src/app/options.ts'
+import { argumentFiles, type FlagLine, flagLines } from './command-lines.ts'
 import { completeFlags } from './complete-flags.ts'
 import recorded from './flags.json' with { type: 'json' }
 
@@ -16,6 +16,9 @@ interface Outcome {
 
 const outcomes: readonly Outcome[] = recorded.cases
 
+const system = systemEnvironment()
+const environment: Environment = { ...system, readFile: (path) => argumentFiles[path] ?? system.readFile(path) }
+
 test('every command line is recorded', () => {
   expect(outcomes.map(({ argv }) => argv)).toEqual(flagLines.map(({ argv }) => argv))
 })
@@ -23,7 +26,7 @@ test('every command line is recorded', () => {
 test.each(flagLines.map((line, i) => ({ line, recorded: outcomes[i] as Outcome, typed: line.argv.join(' ') })))(
   '$typed',
   ({ line, recorded }) => {
-    expect(outcomeOf(parseOptions(completeFlags(line.argv)))).toEqual(expectedOutcome(line, recorded))
+    expect(outcomeOf(parseOptions(completeFlags(line.argv), environment))).toEqual(expectedOutcome(line, recorded))
   },
 )
 

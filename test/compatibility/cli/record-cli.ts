@@ -8,12 +8,13 @@ import { writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { binaryFromArguments, serverName } from '../recorder.ts'
-import { checkLines, configFiles, flagLines } from './command-lines.ts'
+import { argumentFiles, checkLines, configFiles, flagLines } from './command-lines.ts'
 import { completeFlags } from './complete-flags.ts'
 
 const binary = binaryFromArguments()
 await using directory = await scratchDirectory()
 
+for (const [name, text] of Object.entries(argumentFiles)) await directory.write(name, text)
 await record(
   'flags.json',
   flagLines.map(({ argv }) => ({ argv, ...recordFlags(argv) })),

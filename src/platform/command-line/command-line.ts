@@ -165,7 +165,8 @@ class Scanner<C extends CommandSyntax<C>> {
     const found = findFlag(token, this.#syntax.flags)
     if (found !== undefined) return found
     if (this.#enterDefault()) return this.#findFlag(token)
-    const { kind, text, asLong = '' } = token
+    const { kind, text, rest = '' } = token
+    const [asLong = ''] = rest.split('=', 1)
     // Alertmanager took long flags with one dash until version 0.13, and old tutorials still have them.
     const isLong = kind === 'long' || Object.hasOwn(this.#syntax.flags, asLong)
     const suggestion = isLong ? similarFlag(asLong || text, this.#syntax.flags) : ''

@@ -34,24 +34,25 @@ function entries(texts: readonly string[], scalar: ResolvedScalar): [string, Res
   return texts.map((text) => [text, scalar])
 }
 
-/** Resolves a scalar that has neither quotes nor a tag, like `resolve` in yaml.v2. */
+/** Resolves a scalar that has neither quotes nor a tag. */
 export function resolvePlain(text: string): ResolvedScalar {
-  const keyword = keywords.get(text)
-  if (keyword !== undefined) return keyword
-  const first = text[0] as string
-  if (first === '.')
-    return /^\.[0-9]+([eE][-+]?[0-9]+)?$/.test(text) ? { type: 'float', value: Number(text) } : textOf(text)
-  if (!/[-+0-9]/.test(first)) return textOf(text)
-  if (isTimestamp(text)) return { type: 'timestamp', value: text }
-  const bare = text.replaceAll('_', '')
-  const integer = parseInteger(bare)
+  return keywords.get(text) ?? numberOf(text) ?? { type: isTimestamp(text) ? 'timestamp' : 'text', value: text }
+}
+
+/** The characters of a number in any base. Most strings, such as `30s`, already fail this test. */
+const numberCharacters = /^[-+.\d][-+.\d_a-fox]*$/i
+
+/** A decimal number with an optional fraction and exponent, such as `2.`, `-.25` or `6e3`. */
+const decimalForm = /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i
+
+function numberOf(text: string): ResolvedScalar | undefined {
+  if (!numberCharacters.test(text)) return undefined
+  // Underscores are ignored only in a number that begins with a digit or a sign: `0.2_5` is one, but `.2_5` is not.
+  const compact = text.startsWith('.') ? text : text.replaceAll('_', '')
+  const integer = parseInteger(compact)
   if (integer !== undefined) return { type: 'integer', value: integer }
-  if (/^[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?$/.test(bare)) {
-    const value = Number(bare)
-    // Go's ParseFloat fails for a number that is out of range, so such a scalar is a string.
-    if (Number.isFinite(value)) return { type: 'float', value }
-  }
-  return textOf(text)
+  const value = decimalForm.test(compact) ? Number(compact) : Number.NaN
+  return Number.isFinite(value) ? { type: 'float', value } : undefined
 }
 
 function textOf(text: string): ResolvedScalar {

@@ -1,95 +1,59 @@
-// The order in which Go's yaml.v2 prints the keys of a map (sorter.go). Numbers come before strings. Within strings,
-// letters come after all other characters, and digits are compared by their numeric value, so `a2` comes before `a10`.
+// The order in which Alertmanager prints the keys of a map: numbers and booleans, then null, then strings. Numbers in
+// strings count by their value, so `rack9` precedes `rack10`.
 
 import type { YamlValue } from './yaml-value.ts'
 
+/** Sort criteria, the most significant first. */
+type Rank = readonly (number | bigint)[]
+
 /** Compares two keys. Returns a negative number if `a` comes first, and a positive number if `b` comes first. */
 export function compareMapKeys(a: YamlValue, b: YamlValue): number {
-  if (a.kind === 'text' && b.kind === 'text') return compareTexts(a.text, b.text)
-  const left = numberOf(a)
-  const right = numberOf(b)
-  if (left !== undefined && right !== undefined && left !== right) return left - right
-  return kindOrder(a) - kindOrder(b)
+  if (a.kind !== 'text' || b.kind !== 'text') return compareRanks(rankOfKey(a), rankOfKey(b))
+  const prefix = commonPrefix(a.text, b.text)
+  const endA = a.text.slice(prefix.length)
+  const endB = b.text.slice(prefix.length)
+  // `node205` and `node27` end in 05 and 7. That zero is not a leading one, so they are ranked as 105 and 17.
+  const hasInnerZero = (endA.startsWith('0') || endB.startsWith('0')) && endsInPositiveNumber.test(prefix)
+  const lead = hasInnerZero ? '1' : ''
+  return compareRanks(rankOfEnding(endA, lead), rankOfEnding(endB, lead))
 }
 
-/** Returns the numeric value of a key, or undefined for a string or null. Booleans count as 0 and 1. */
-function numberOf(key: YamlValue): number | undefined {
-  if (key.kind !== 'literal' || key.text === 'null') return undefined
-  if (key.text === 'true') return 1
-  return key.text === 'false' ? 0 : Number(key.text)
+const endsInPositiveNumber = /[\p{Nd}--0]0*$/v
+
+function compareRanks(a: Rank, b: Rank): number {
+  const deciding = a.findIndex((criterion, i) => criterion !== b[i])
+  const left = a[deciding] ?? 0
+  const right = b[deciding] ?? 0
+  if (left < right) return -1
+  return left > right ? 1 : 0
 }
 
-/** Returns the rank of a key's type in the order of Go's reflect.Kind: booleans, integers, floats, null, strings. */
-function kindOrder(key: YamlValue): number {
-  if (key.kind !== 'literal') return 4
-  if (key.text === 'true' || key.text === 'false') return 0
-  if (key.text === 'null') return 3
-  return /^-?[0-9]+$/.test(key.text) ? 1 : 2
+function commonPrefix(a: string, b: string): string {
+  let length = 0
+  while (length < a.length && a.codePointAt(length) === b.codePointAt(length)) length++
+  return a.slice(0, length)
 }
 
-function compareTexts(a: string, b: string): number {
-  const left = [...a]
-  const right = [...b]
-  for (let i = 0; i < left.length && i < right.length; i++) {
-    const x = left[i] as string
-    const y = right[i] as string
-    if (x !== y) return compareAtDifference({ left, right, at: i, x, y })
-  }
-  return left.length - right.length
+/** Booleans count as 0 and 1. Among equals, a boolean is first and a float last. `.inf` ties with every number. */
+function rankOfKey(key: YamlValue): Rank {
+  if (key.kind !== 'literal') return [2]
+  if (key.text === 'null') return [1]
+  if (key.text === 'true' || key.text === 'false') return [0, Number(key.text === 'true'), 0]
+  return [0, Number(key.text), /^-?\d+$/.test(key.text) ? 1 : 2]
 }
 
-/** Compares two strings that first differ at index `at`, where `left` has the character `x` and `right` has `y`. */
-function compareAtDifference({
-  left,
-  right,
-  at,
-  x,
-  y,
-}: {
-  left: string[]
-  right: string[]
-  at: number
-  x: string
-  y: string
-}): number {
-  const xLetter = isLetter(x)
-  const yLetter = isLetter(y)
-  if (xLetter && yLetter) return codeOf(x) - codeOf(y)
-  if (xLetter || yLetter) return yLetter ? -1 : 1
-  // Zeros at the start of a number do not count, but zeros after a digit from 1 to 9 do. The seed 1 stands for such a
-  // digit.
-  const seed = (x === '0' || y === '0') && followsDigit(left, at) ? 1 : 0
-  const leftNumber = numberFrom(left, at, seed)
-  const rightNumber = numberFrom(right, at, seed)
-  if (leftNumber.value !== rightNumber.value) return leftNumber.value < rightNumber.value ? -1 : 1
-  if (leftNumber.end !== rightNumber.end) return leftNumber.end - rightNumber.end
-  return codeOf(x) - codeOf(y)
+/** Ranks what follows the common prefix: nothing, then punctuation and numbers, then letters. */
+function rankOfEnding(ending: string, lead: string): Rank {
+  const first = ending.codePointAt(0)
+  if (first === undefined) return [0]
+  if (/^\p{L}/u.test(ending)) return [2, first]
+  const digits = [...ending.slice(0, ending.search(/\P{Nd}|$/u))]
+  return [1, numberOf([...lead, ...digits]), digits.length, first]
 }
 
-function followsDigit(characters: readonly string[], at: number): boolean {
-  for (let i = at - 1; i >= 0 && isDigit(characters[i] as string); i--) {
-    if (characters[i] !== '0') return true
-  }
-  return false
-}
-
-function numberFrom(characters: readonly string[], at: number, seed: number): { value: bigint; end: number } {
-  let value = BigInt(seed)
-  let end = at
-  for (; end < characters.length && isDigit(characters[end] as string); end++) {
-    value = BigInt.asIntN(64, value * 10n + BigInt(codeOf(characters[end] as string) - 0x30))
-  }
-  return { value, end }
-}
-
-function isLetter(character: string): boolean {
-  return /^\p{L}$/u.test(character)
-}
-
-function isDigit(character: string): boolean {
-  return /^\p{Nd}$/u.test(character)
-}
-
-function codeOf(character: string): number {
-  return character.codePointAt(0) as number
+/** As in Alertmanager, a number wraps around at 64 bits, and a digit of any script is worth its distance from `0`. */
+function numberOf(digits: readonly string[]): bigint {
+  let value = 0n
+  for (const digit of digits) value = BigInt.asIntN(64, value * 10n + BigInt((digit.codePointAt(0) ?? 0) - 0x30))
+  return value
 }

@@ -30,6 +30,12 @@ describe('texts', () => {
     ['größe', 'größe'],
     ['a\nb', '|-\n  a\n  b'],
     ['a\n', '|\n  a'],
+    ['a\n\n', '|+\n  a\n'],
+    [' a\nb', '|2-\n   a\n  b'],
+    ['a \nb', '"a \\nb"'],
+    ['a\u2028b', "'a\u2028  b'"],
+    ['\ufeffa', '"\\uFEFF\\x61"'],
+    ['.7e999', '.7e999'],
     ['- a', "'- a'"],
     ['---', "'---'"],
   ])('%j', (text, written) => {
@@ -61,6 +67,13 @@ describe('collections', () => {
     expect(writeYaml(value)).toBe('a:\n- b: c\n  d:\n  - e\n- - f\ng:\n  h: i\n')
   })
 
+  test('a key that only Tocsin has is a comment in block style', () => {
+    const entry = { key: 'a', value: yamlList([yamlText('b')]), flow: true, isExtension: true }
+    expect(writeYaml({ kind: 'struct', entries: [entry] })).toBe(
+      '# In force, but unknown to Alertmanager:\n# a:\n# - b\n{}\n',
+    )
+  })
+
   test('flow style of a scalar applies to the next collection, as in yaml.v2', () => {
     const intervals = yamlList([struct({ location: yamlText('UTC') }, ['location']), struct({ b: yamlText('c') })])
     expect(writeYaml(struct({ a: intervals }))).toBe('a:\n- location: UTC\n- {b: c}\n')
@@ -72,6 +85,17 @@ test('keys of a map are sorted as by yaml.v2', () => {
   expect(texts.map(yamlText).toSorted(compareMapKeys)).toEqual(
     ['_', '1', 'A', 'a', 'a-b', 'a1b', 'a2', 'a02', 'a10', 'ab', 'b', 'ä'].map(yamlText),
   )
+})
+
+test.each([
+  ['9', '10', -1],
+  ['true', '1', -1],
+  ['1e+06', '1000000', 1],
+  ['null', '5', 1],
+  ['.inf', '2', 0],
+  ['0', '.nan', 0],
+])('the keys %s and %s compare as %d', (a, b, order) => {
+  expect(compareMapKeys({ kind: 'literal', text: a }, { kind: 'literal', text: b })).toBe(order)
 })
 
 test.each([

@@ -63,6 +63,30 @@ test('in a larger cluster, the suspicion of others shortens the time', async () 
   expect(statusOf('c')).toBe('dead')
 })
 
+test.each([
+  { dead: [], accusers: ['a'], seconds: 24 },
+  { dead: [], accusers: ['a', 'a'], seconds: 24 },
+  { dead: [], accusers: ['a', 'c'], seconds: 11.4 },
+  { dead: [], accusers: ['a', 'c', 'd'], seconds: 4 },
+  { dead: ['d'], accusers: ['a'], seconds: 4 },
+])('with $dead dead among four members, a suspect of $accusers has $seconds s', async ({ dead, accusers, seconds }) => {
+  const { clock, table, statusOf } = setUp(['b', 'c', 'd'])
+  for (const name of dead) table.dead({ name, incarnation: 1, from: 'a' })
+  for (const from of accusers) table.suspect({ name: 'b', incarnation: 1, from })
+  await clock.advance(seconds * second - 100)
+  expect(statusOf('b')).toBe('suspect')
+  await clock.advance(100)
+  expect(statusOf('b')).toBe('dead')
+})
+
+test('a member that has left does not forget itself', async () => {
+  const { clock, table } = setUp()
+  table.leave()
+  await clock.advance(31 * second)
+  table.forgetDead()
+  expect(table.self.status).toBe('left')
+})
+
 test('a member refutes that it is suspect or dead', () => {
   const { table, broadcasts, statusOf } = setUp()
   table.suspect({ name: 'a', incarnation: 1, from: 'b' })
@@ -83,11 +107,13 @@ test.each([
   { order: ['suspicion', 'restart'], ip: '10.0.1.1' },
   { order: ['restart'], ip: infoOf('b').ip },
   { order: ['restart', 'a minute', 'suspicion'], ip: infoOf('b').ip },
+  { order: ['restart', 'a minute', 'suspicion', 'clock set back', 'suspicion'], ip: infoOf('b').ip },
 ])('after $order, a name that another address has claimed belongs to $ip', async ({ order, ip }) => {
   const { clock, table } = setUp(['b'])
   for (const step of order) {
     if (step === 'restart') table.alive(infoOf('b', { ip: '10.0.1.1', incarnation: 9 }))
     else if (step === 'suspicion') table.suspect({ name: 'b', incarnation: 1, from: 'a' })
+    else if (step === 'clock set back') clock.step(clock.now() - 60 * second)
     else await clock.advance(60 * second)
   }
   expect(table.participants().map((member) => member.ip)).toEqual([infoOf('a').ip, ip])

@@ -1,27 +1,12 @@
-// Decides which members are alive, from what they say about each other. The rules are those of SWIM
-// (https://www.cs.cornell.edu/projects/Quicksilver/public_pdfs/SWIM.pdf) as memberlist applies them (state.go):
-//
-// - A member that does not answer becomes suspect. Later it is declared dead: the more members suspect it, the sooner.
-// - A member that is accused raises its incarnation and says that it is alive. That refutes the accusation everywhere.
-// - A member that leaves declares itself dead, and is not suspected any more.
-//
-// In addition, a member that restarts under its name at another address takes over as soon as the former address is
-// suspect. memberlist waits for the next exchange of the state, and until then, the member would notify on its own.
-//
-// Contains code derived from hashicorp/memberlist, Copyright IBM Corp. 2013, 2026: see NOTICE.
-// SPDX-License-Identifier: MPL-2.0
+// What this member believes about each member of the cluster. Every message about a member becomes a claim. If the
+// claim wins, it replaces the record and is passed on. Timers and events follow from how the record has changed.
 
-import type { Duration, Instant } from '../../model/time/instant.ts'
+import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
-import {
-  type Accusation,
-  encodeAccusation,
-  encodeAlive,
-  type KnownMember,
-  type MemberInfo,
-  type MemberStatus,
-} from './message.ts'
+import { type Claim, isSameAddress, misrepresents, overrides, takesPart } from './claim.ts'
+import { type Accusation, encodeAccusation, encodeAlive, type KnownMember, type MemberInfo } from './message.ts'
 import { maxInteger } from './msgpack.ts'
+import { deadlineOf, isConclusive, type Suspicion } from './suspicion.ts'
 
 /** A member of the cluster, with the status that this instance has recorded for it. */
 export interface Member extends KnownMember {
@@ -42,272 +27,205 @@ export interface MemberTableOptions {
   /** Spreads a message about the member `name`. It replaces an older message about the same member. */
   readonly broadcast: (name: string, message: Buffer) => void
   readonly onEvent: (event: MemberEvent) => void
-  /**
-   * Called for each message that says that a member is alive, with the name of that member. This includes messages
-   * about this member itself.
-   */
+  /** Called for each message that says that the member `name` is alive, even if that is this member. */
   readonly onAlive?: (name: string) => void
 }
 
-/** How long dead members are remembered, so that no late message about them brings them back. */
-const deadMemory: Duration = 30_000
+/** How long a dead member is remembered, so that late gossip does not revive it, and how long a successor waits. */
+const retention: Duration = 30 * second
 
-/**
- * The number of probe intervals after which a suspect member is declared dead, if enough others suspect it, too.
- * Clusters of more than ten members wait longer.
- */
-const suspicionMultiplier = 4
+/** Further members are ignored, so that invented names cannot fill the memory. */
+const capacity = 1000
 
-/** The factor by which a suspicion lasts longer if no other member confirms it. */
-const maxSuspicionMultiplier = 6
-
-/** How many other members have to confirm a suspicion so that it lasts only the shortest time. */
-const wantedConfirmations = suspicionMultiplier - 2
-
-/** No real cluster has this many members. The limit protects the memory from messages about invented members. */
-const maxMembers = 1000
-
-interface Suspicion {
-  readonly startedAt: Instant
-  readonly shortest: Duration
-  readonly longest: Duration
-  readonly wanted: number
-  /** The names of the members that have reported this suspicion. */
-  readonly accusers: Set<string>
-  timer: Timer
-}
-
+/** The members that this one knows, in the order in which it has heard of them. */
 export class MemberTable {
   readonly #options: MemberTableOptions
-  readonly #members = new Map<string, Member>()
-  readonly #suspicions = new Map<string, Suspicion>()
-  /** For members with a conflict, the newer process that has claimed the name. */
-  readonly #successors = new Map<string, { readonly info: MemberInfo; readonly seenAt: Instant }>()
-  #hasLeft = false
+  readonly #records = new Map<string, Member>()
+  readonly #countdowns = new Map<string, Suspicion & { readonly timer: Timer }>()
+  /**
+   * Newer processes that have asked for a name that is in use. For example, a pod restarts with another IP address
+   * before anyone has missed it. It gets its name back as soon as the previous address is in doubt.
+   */
+  readonly #successors = new Map<string, { readonly info: MemberInfo; readonly until: Instant }>()
 
   constructor(options: MemberTableOptions) {
     this.#options = options
-    const { self, clock } = options
-    this.#members.set(self.name, { ...self, status: 'alive', since: clock.now() })
+    this.#records.set(options.self.name, { ...options.self, status: 'alive', since: options.clock.now() })
   }
 
   get self(): Member {
-    return this.#members.get(this.#options.self.name) as Member
+    // This member's own record is never removed.
+    return this.get(this.#options.self.name) as Member
   }
 
   get(name: string): Member | undefined {
-    return this.#members.get(name)
+    return this.#records.get(name)
   }
 
   /** All members, including this one and those that died lately. */
   all(): readonly Member[] {
-    return [...this.#members.values()]
+    return [...this.#records.values()]
   }
 
-  /** The members that take part, including this one. As in memberlist, suspect members take part, too. */
+  /** The members that are alive or suspect, including this one. */
   participants(): readonly Member[] {
-    return this.all().filter(({ status }) => status === 'alive' || status === 'suspect')
+    return this.all().filter(takesPart)
   }
 
   /** Spreads the message that this member is alive. */
   announce(): void {
     this.#options.onAlive?.(this.self.name)
-    this.#broadcast(this.self.name, encodeAlive(this.self))
+    this.#options.broadcast(this.self.name, encodeAlive(this.self))
   }
 
   /** Call this method when a message says that a member is alive. */
   alive(info: MemberInfo): void {
     this.#options.onAlive?.(info.name)
-    const [minVersion = 0, maxVersion = 0] = info.versions
-    // Members that do not state valid protocol versions are ignored, as in Alertmanager.
-    if (info.versions.length < 6 || minVersion === 0 || minVersion > maxVersion) return
-    if (info.name === this.self.name) {
-      this.#refuteIfWrong(info)
-      return
-    }
-    const known = this.#members.get(info.name)
-    if (known === undefined && this.#members.size >= maxMembers) return
-    if (known !== undefined && (known.ip !== info.ip || known.port !== info.port) && !isGone(known)) {
-      this.#conflict(known, info)
-      return
-    }
-    const hasMoved = known !== undefined && (known.ip !== info.ip || known.port !== info.port)
-    if (known !== undefined && info.incarnation <= known.incarnation && !hasMoved) return
-    this.#endSuspicion(info.name)
-    this.#broadcast(info.name, encodeAlive(info))
-    const member = this.#set(info, 'alive')
-    if (known === undefined || isGone(known)) this.#options.onEvent({ type: 'joined', member })
-    else if (!known.meta.equals(info.meta)) this.#options.onEvent({ type: 'updated', member })
+    if (!hasValidVersions(info)) return
+    const record = this.get(info.name)
+    if (record === undefined) this.#admit(info)
+    else if (takesPart(record) && !isSameAddress(info, record)) this.#contestName(info, record)
+    else this.#weigh(aliveClaim(info), record)
   }
 
   /** Call this method when another member, or this one, doubts that a member is alive. */
   suspect(accusation: Accusation): void {
-    const { name, incarnation, from } = accusation
-    const known = this.#members.get(name)
-    if (known === undefined || incarnation < known.incarnation) return
-    const suspicion = this.#suspicions.get(name)
-    if (suspicion !== undefined) {
-      if (this.#confirm(name, suspicion, from)) this.#broadcast(name, encodeAccusation('suspect', accusation))
-      return
-    }
-    if (known.status !== 'alive') return
-    if (name === this.self.name) {
-      this.#refute(incarnation)
-      return
-    }
-    if (this.#successorOf(name) !== undefined) {
-      this.dead(accusation)
-      return
-    }
-    this.#broadcast(name, encodeAccusation('suspect', accusation))
-    this.#set({ ...known, incarnation }, 'suspect')
-    this.#startSuspicion(name, from)
+    const { name } = accusation
+    if (this.get(name)?.status === 'alive' && this.#successorOf(name) !== undefined) this.dead(accusation)
+    else this.#accuse(accusation, 'suspect')
   }
 
-  /**
-   * Call this method when another member, or this one, declares a member dead. A member that declares itself dead
-   * leaves the cluster.
-   */
+  /** Call this method when another member, or this one, declares a member dead. */
   dead(accusation: Accusation): void {
-    const { name, incarnation, from } = accusation
-    const known = this.#members.get(name)
-    if (known === undefined || incarnation < known.incarnation) return
-    this.#endSuspicion(name)
-    if (isGone(known)) return
-    if (name === this.self.name && !this.#hasLeft) {
-      this.#refute(incarnation)
-      return
-    }
-    this.#broadcast(name, encodeAccusation('dead', accusation))
-    const member = this.#set({ ...known, incarnation }, name === from ? 'left' : 'dead')
-    this.#options.onEvent({ type: 'left', member })
-    const successor = this.#successorOf(name)
-    this.#successors.delete(name)
-    if (successor !== undefined) this.alive(successor)
+    // The protocol has no message for leaving: a member that leaves declares itself dead.
+    this.#accuse(accusation, accusation.from === accusation.name ? 'left' : 'dead')
   }
 
-  /**
-   * Merges the list of members that another member has sent. Members that are dead in that list only become suspect
-   * here.
-   */
+  /** Merges another member's list. That member may have been cut off, so its dead members only become suspect here. */
   merge(members: readonly KnownMember[]): void {
-    const { name: from } = this.self
     for (const member of members) {
-      const { name, incarnation, status } = member
-      if (status === 'alive') this.alive(member)
-      else if (status === 'left') this.dead({ name, incarnation, from: name })
-      else this.suspect({ name, incarnation, from })
+      if (member.status === 'alive') this.alive(member)
+      else if (member.status === 'left') this.dead({ ...member, from: member.name })
+      else this.suspect({ ...member, from: this.self.name })
     }
   }
 
   /** Declares this member dead, so that the others do not have to find out. */
   leave(): void {
-    const { name, incarnation } = this.self
-    this.#hasLeft = true
-    this.dead({ name, incarnation, from: name })
+    if (takesPart(this.self)) this.#adopt({ ...this.self, status: 'left', from: this.self.name })
   }
 
-  /** Forgets the members that died or left more than `deadMemory` ago. */
+  /** Forgets the other members that died or left more than `retention` ago. */
   forgetDead(): void {
-    const now = this.#options.clock.now()
-    for (const member of this.all()) {
-      if (isGone(member) && now - member.since > deadMemory) this.#members.delete(member.name)
-    }
+    const cutoff = this.#options.clock.now() - retention
+    for (const [name, record] of this.#records)
+      if (!takesPart(record) && record.since < cutoff && record !== this.self) this.#records.delete(name)
   }
 
   /** Ends all timers. */
   close(): void {
-    for (const name of [...this.#suspicions.keys()]) this.#endSuspicion(name)
+    for (const { timer } of this.#countdowns.values()) timer.cancel()
+    this.#countdowns.clear()
   }
 
-  /** Handles a message that a member is alive at another address than the known one. */
-  #conflict(known: Member, info: MemberInfo): void {
-    const { name, incarnation, status } = known
-    const isNewer = info.incarnation > incarnation
-    if (isNewer) this.#successors.set(name, { info, seenAt: this.#options.clock.now() })
-    if (isNewer && status === 'suspect') this.dead({ name, incarnation, from: this.self.name })
-    else this.#options.onEvent({ type: 'conflict', member: known, other: info })
+  #admit(info: MemberInfo): void {
+    if (this.#records.size < capacity) this.#adopt(aliveClaim(info))
+  }
+
+  #accuse({ name, incarnation, from }: Accusation, status: Claim['status']): void {
+    const record = this.get(name)
+    if (record !== undefined) this.#weigh({ ...record, incarnation, status, from }, record)
+  }
+
+  #weigh(claim: Claim, record: Member): void {
+    if (record === this.self) this.#defendSelf(claim)
+    else if (claim.status === 'suspect' && record.status === 'suspect') this.#addAccuser(claim, record)
+    else if (overrides(claim, record)) this.#adopt(claim)
+  }
+
+  /** Makes a claim the record of its member. */
+  #adopt(claim: Claim): void {
+    const { from, ...member } = claim
+    const { name, status } = member
+    const before = this.get(name)
+    const after = { ...member, since: before?.status === status ? before.since : this.#options.clock.now() }
+    this.#countdowns.get(name)?.timer.cancel()
+    this.#countdowns.delete(name)
+    this.#options.broadcast(name, encodeClaim(claim))
+    this.#records.set(name, after)
+    if (status === 'suspect')
+      this.#countDown(after, { since: after.since, accusers: [from], clusterSize: this.participants().length })
+    const type = changeBetween(before, after)
+    if (type !== undefined) this.#options.onEvent({ type, member: after })
+    if (type === 'left') this.#handOverName(name)
+  }
+
+  /** Answers a false claim about this member with an incarnation that wins against it. */
+  #defendSelf(claim: Claim): void {
+    const { self } = this
+    if (!takesPart(self) || !misrepresents(claim, self)) return
+    this.#records.set(self.name, { ...self, incarnation: Math.min(claim.incarnation + 1, maxInteger) })
+    this.announce()
+  }
+
+  #addAccuser(claim: Claim, record: Member): void {
+    const countdown = this.#countdowns.get(record.name)
+    if (countdown === undefined || isConclusive(countdown)) return
+    if (overrides(record, claim) || countdown.accusers.includes(claim.from)) return
+    countdown.timer.cancel()
+    this.#countDown(record, { ...countdown, accusers: [...countdown.accusers, claim.from] })
+    this.#options.broadcast(record.name, encodeClaim(claim))
+  }
+
+  #countDown(record: Member, suspicion: Suspicion): void {
+    const { clock, probeInterval, self } = this.#options
+    const timer = clock.at(deadlineOf(suspicion, probeInterval), () => this.dead({ ...record, from: self.name }))
+    this.#countdowns.set(record.name, { ...suspicion, timer })
+  }
+
+  /** Handles a process that uses the name of a running member at another address. */
+  #contestName(info: MemberInfo, holder: Member): void {
+    const { clock, onEvent, self } = this.#options
+    const claim = aliveClaim(info)
+    if (holder === this.self) {
+      if (misrepresents(claim, holder)) onEvent({ type: 'conflict', member: holder, other: info })
+      this.#defendSelf(claim)
+      return
+    }
+    const isNewer = overrides(claim, holder)
+    if (isNewer) this.#successors.set(holder.name, { info, until: clock.now() + retention })
+    if (isNewer && holder.status === 'suspect') this.dead({ ...holder, from: self.name })
+    else onEvent({ type: 'conflict', member: holder, other: info })
+  }
+
+  #handOverName(name: string): void {
+    const successor = this.#successorOf(name)
+    this.#successors.delete(name)
+    if (successor !== undefined) this.alive(successor)
   }
 
   #successorOf(name: string): MemberInfo | undefined {
     const successor = this.#successors.get(name)
-    return successor && this.#options.clock.now() - successor.seenAt <= deadMemory ? successor.info : undefined
-  }
-
-  /**
-   * Handles a message that this member is alive. The message may describe an earlier process with the same name. In
-   * that case, the other members have to learn the current address.
-   */
-  #refuteIfWrong(info: MemberInfo): void {
-    const { self } = this
-    if (this.#hasLeft || info.incarnation < self.incarnation) return
-    const isSame = info.ip === self.ip && info.port === self.port
-    if (!isSame) this.#options.onEvent({ type: 'conflict', member: self, other: info })
-    if (
-      info.incarnation === self.incarnation &&
-      isSame &&
-      info.meta.equals(self.meta) &&
-      info.versions.equals(self.versions)
-    )
-      return
-    this.#refute(info.incarnation)
-  }
-
-  #refute(accused: number): void {
-    const incarnation = Math.min(Math.max(this.self.incarnation, accused) + 1, maxInteger)
-    this.#set({ ...this.self, incarnation }, 'alive')
-    this.announce()
-  }
-
-  #set(info: MemberInfo, status: MemberStatus): Member {
-    const known = this.#members.get(info.name)
-    const since = known?.status === status ? known.since : this.#options.clock.now()
-    const { name, ip, port, incarnation, meta, versions } = info
-    const member = { name, ip, port, incarnation, meta, versions, status, since }
-    this.#members.set(name, member)
-    return member
-  }
-
-  #startSuspicion(name: string, from: string): void {
-    const { clock, probeInterval } = this.#options
-    const count = this.participants().length
-    const shortest = suspicionMultiplier * Math.max(1, Math.log10(count)) * probeInterval
-    // A small cluster does not have enough other members to confirm a suspicion.
-    const wanted = count - 2 < wantedConfirmations ? 0 : wantedConfirmations
-    const longest = wanted === 0 ? shortest : maxSuspicionMultiplier * shortest
-    const startedAt = clock.now()
-    const timer = this.#deadAt(name, startedAt + longest)
-    this.#suspicions.set(name, { startedAt, shortest, longest, wanted, accusers: new Set([from]), timer })
-  }
-
-  /** Adds an accuser to a suspicion. Returns true if the accusation is new, and should be passed on. */
-  #confirm(name: string, suspicion: Suspicion, from: string): boolean {
-    const { accusers, wanted, shortest, longest, startedAt } = suspicion
-    if (accusers.size > wanted || accusers.has(from)) return false
-    accusers.add(from)
-    const share = Math.log(accusers.size) / Math.log(wanted + 1)
-    suspicion.timer.cancel()
-    suspicion.timer = this.#deadAt(name, startedAt + longest - share * (longest - shortest))
-    return true
-  }
-
-  #deadAt(name: string, when: Instant): Timer {
-    return this.#options.clock.at(when, () => {
-      const { incarnation = 0 } = this.#members.get(name) ?? {}
-      this.dead({ name, incarnation, from: this.self.name })
-    })
-  }
-
-  #endSuspicion(name: string): void {
-    this.#suspicions.get(name)?.timer.cancel()
-    this.#suspicions.delete(name)
-  }
-
-  #broadcast(name: string, message: Buffer): void {
-    this.#options.broadcast(name, message)
+    return successor !== undefined && this.#options.clock.now() <= successor.until ? successor.info : undefined
   }
 }
 
-function isGone({ status }: Member): boolean {
-  return status === 'dead' || status === 'left'
+function changeBetween(before: Member | undefined, after: Member): 'joined' | 'left' | 'updated' | undefined {
+  if (takesPart(before) !== takesPart(after)) return takesPart(after) ? 'joined' : 'left'
+  return before?.meta.equals(after.meta) ? undefined : 'updated'
+}
+
+function aliveClaim(info: MemberInfo): Claim {
+  return { ...info, status: 'alive', from: info.name }
+}
+
+function encodeClaim(claim: Claim): Buffer {
+  if (claim.status === 'alive') return encodeAlive(claim)
+  return encodeAccusation(claim.status === 'suspect' ? 'suspect' : 'dead', claim)
+}
+
+/** Alertmanager ignores a member unless it announces all six numbers, and a possible range of versions. */
+function hasValidVersions({ versions }: MemberInfo): boolean {
+  const [oldest = 0, newest = 0] = versions
+  return versions.length >= 6 && oldest >= 1 && oldest <= newest
 }

@@ -1,9 +1,6 @@
 // Finds out which members no longer answer. In each interval, this member pings another one. If no answer arrives, it
 // asks further members to ping that member, and tries a TCP connection itself. Only if all of this fails does it
 // suspect the member.
-//
-// Contains code derived from hashicorp/memberlist, Copyright IBM Corp. 2013, 2026: see NOTICE.
-// SPDX-License-Identifier: MPL-2.0
 
 import type { Duration } from '../../model/time/instant.ts'
 import { type Clock, every, type Timer } from '../../platform/event-loop/clock.ts'
@@ -199,7 +196,7 @@ export class FailureDetector {
       onAnswer(member, clock.now() - startedAt)
       return
     }
-    const expectedNacks = this.#askOthers(sequence, member)
+    const helpers = this.#askOthers(sequence, member)
     let isConnected = false
     let hasAnsweredByStream = false
     void this.#options
@@ -230,25 +227,21 @@ export class FailureDetector {
     this.#losingPackets.delete(member.name)
     // If the helpers report that they got no answer either, the probed member is at fault. If their reports are
     // missing, this member is probably at fault.
-    this.#changeHealth(expectedNacks > 0 ? expectedNacks - answer.nacks() : 1)
+    this.#changeHealth(healthPenalty(helpers, answer.nacks()))
     table.suspect({ name: member.name, incarnation: member.incarnation, from: table.self.name })
   }
 
-  /** Asks other members to ping a member. Returns how many of them can report that their ping got no answer. */
-  #askOthers(sequence: number, { name, ip, port }: Member): number {
+  /** Asks other members to ping a member. Returns the members that were asked. */
+  #askOthers(sequence: number, target: Member): readonly Member[] {
     const { table, random, send } = this.#options
     const { self } = table
-    const others = table
-      .all()
-      .filter((other) => other.status === 'alive' && other.name !== name && other.name !== self.name)
-    let expectedNacks = 0
-    for (const helper of pickRandom(others, helperCount, random)) {
-      const wantsNack = (helper.versions[1] ?? 0) >= nackVersion
-      if (wantsNack) expectedNacks++
-      const ping = { sequence, target: name, address: { ip, port }, wantsNack, replyTo: self }
-      send(encodeIndirectPing(ping, self.name), helper)
-    }
-    return expectedNacks
+    const canHelp = ({ name, status }: Member): boolean =>
+      status === 'alive' && name !== self.name && name !== target.name
+    const helpers = pickRandom(table.all().filter(canHelp), helperCount, random)
+    const request = { sequence, target: target.name, address: target, replyTo: self }
+    for (const helper of helpers)
+      send(encodeIndirectPing({ ...request, wantsNack: canNack(helper) }, self.name), helper)
+    return helpers
   }
 
   #ping({ sequence, target }: { sequence: number; target: string }, to: MemberAddress): void {
@@ -297,4 +290,13 @@ export class FailureDetector {
   #changeHealth(by: number): void {
     this.#health = Math.min(healthLevels - 1, Math.max(0, this.#health + by))
   }
+}
+
+function canNack({ versions }: Pick<Member, 'versions'>): boolean {
+  return (versions[1] ?? 0) >= nackVersion
+}
+
+/** A failed probe costs one point for each helper that owes a nack, or one point if no helper can send any. */
+export function healthPenalty(helpers: readonly Pick<Member, 'versions'>[], nacks: number): number {
+  return helpers.some(canNack) ? helpers.filter(canNack).length - nacks : 1
 }

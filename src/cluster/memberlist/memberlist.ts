@@ -1,9 +1,6 @@
 // A member of a cluster that speaks the protocol of hashicorp/memberlist, which all Alertmanagers speak. It knows the
 // other members, spreads messages among them by gossip, and exchanges the whole state with one of them from time to
 // time.
-//
-// Contains code derived from hashicorp/memberlist, Copyright IBM Corp. 2013, 2026: see NOTICE.
-// SPDX-License-Identifier: MPL-2.0
 
 import type { Duplex } from 'node:stream'
 import type { Duration } from '../../model/time/instant.ts'
@@ -292,21 +289,10 @@ export class Memberlist implements AsyncDisposable {
    * alive after all.
    */
   #gossip(): void {
-    const { random, fanOut } = this.#options
-    const { name } = this.self
-    const others = this.#table.all().filter((member) => member.name !== name && member.status !== 'left')
-    for (const member of pickRandom(others, fanOut, random)) {
-      const messages = this.#waitingMessages(maxPacketSize - packetOverhead(this.#options.label))
-      if (messages.length === 0) return
-      this.#send(messages, member)
-    }
-  }
-
-  #waitingMessages(size: number): readonly Buffer[] {
-    const overhead = 2
-    const first = this.#membership.take(size, overhead)
-    const used = first.reduce((sum, { length }) => sum + length + overhead, 0)
-    return [...first, ...this.#messages.take(size - used, overhead)]
+    const { fanOut, random, label } = this.#options
+    const queues = [this.#membership, this.#messages]
+    const audience = this.#table.all().filter(({ name, status }) => name !== this.self.name && status !== 'left')
+    for (const member of pickRandom(audience, fanOut, random)) this.#send(takeForPacket(queues, label), member)
   }
 
   #send(messages: readonly Buffer[], to: MemberAddress): void {
@@ -400,6 +386,17 @@ export class Memberlist implements AsyncDisposable {
 /** Runs a task once in each interval. As in memberlist, an interval of 0 disables the task, so no timer is returned. */
 function regularly(clock: Clock, interval: Duration, task: () => void): readonly Timer[] {
   return interval > 0 ? [every(clock, interval, task)] : []
+}
+
+/** Takes as many messages as fit into one packet. Each queue gets the room that the queues before it have left. */
+function takeForPacket(queues: readonly BroadcastQueue[], label: string): readonly Buffer[] {
+  const lengthFieldSize = 2
+  let room = maxPacketSize - packetOverhead(label)
+  return queues.flatMap((queue) => {
+    const messages = queue.take(room, lengthFieldSize)
+    for (const { length } of messages) room -= lengthFieldSize + length
+    return messages
+  })
 }
 
 function asUserMessage(message: Buffer): Buffer {

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { expect, test } from 'vitest'
-import { compressLzw } from '../../../test/support/cluster/lzw-writer.ts'
+import { CodeWriter, compressLzw } from '../../../test/support/cluster/lzw-writer.ts'
 import { decompressLzw, LzwError } from './lzw.ts'
 
 function decompress(input: Uint8Array, maxLength = 1_000_000): { readonly content: Buffer; readonly pauses: number } {
@@ -20,6 +20,15 @@ test.each([
   ['a very repetitive text', Buffer.alloc(300_000, 'ab')],
 ])('%s is decompressed', (_, text) => {
   expect(decompress(compressLzw(text)).content.equals(text)).toBe(true)
+})
+
+test('a full dictionary keeps its last phrase', () => {
+  // The 3838th phrase is "yz", and gets the last code, 4095.
+  const literals = `${'a'.repeat(3837)}yzbc`
+  const writer = new CodeWriter()
+  for (const [index, code] of [...Buffer.from(literals), 4095, 4095, 257].entries())
+    writer.write(code, Math.min(12, (257 + index).toString(2).length))
+  expect(decompress(writer.finish()).content.toString()).toBe(`${literals}yzyz`)
 })
 
 test('the work is divided into parts', () => {

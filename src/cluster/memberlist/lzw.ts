@@ -5,61 +5,46 @@
 /** `clearCode` clears the dictionary, and `endCode` marks the end of the data. */
 const clearCode = 256
 const endCode = 257
-const maxWidth = 12
+const firstPhraseCode = 258
+
+/** Codes have at most 12 bits. */
+const maxCode = 4095
+
+const bytesPerStep = 64 * 1024
 
 /** The data is not valid LZW, or is too long. */
 export class LzwError extends Error {
   override readonly name = 'LzwError'
 }
 
-/** The dictionary: each code above 257 stands for the bytes of another code, followed by one more byte. */
-interface Dictionary {
-  readonly prefix: Uint16Array
-  readonly suffix: Uint8Array
-}
-
 /**
  * Decompresses `input`. Yields after each 64 KiB of output, so that the caller can divide the work. Throws an LzwError.
  */
 export function* decompressLzw(input: Uint8Array, maxLength: number): Generator<void, Buffer> {
-  const output = new GrowingBuffer(maxLength)
   const codes = new CodeReader(input)
-  const dictionary: Dictionary = { prefix: new Uint16Array(1 << maxWidth), suffix: new Uint8Array(1 << maxWidth) }
-  let next = endCode
-  let width = 9
-  /** The previous code. Undefined after the dictionary was cleared, and while it is full. */
-  let previous: number | undefined
-  for (let yieldAt = 65_536; ; ) {
-    const code = codes.read(width)
+  const output = new GrowingBuffer(maxLength)
+  // Each phrase in the dictionary is the output of one code plus the byte that follows it. So it is enough to note
+  // where the output of each code starts: phrase n reaches from `starts[n]` to `starts[n + 1]`, inclusive.
+  let starts: number[] = []
+  let yieldedAt = 0
+  for (;;) {
+    const highestCode = Math.min(endCode + starts.length, maxCode)
+    const code = codes.read(32 - Math.clz32(highestCode))
+    if (code > highestCode) throw new LzwError('invalid code')
     if (code === endCode) return output.content
     if (code === clearCode) {
-      next = endCode
-      width = 9
-      previous = undefined
+      starts = []
       continue
     }
-    if (code > next) throw new LzwError('invalid code')
-    // A code may occur just before it is defined. It stands for the bytes of the previous code, followed by the first
-    // of them again.
-    const isNew = code === next && previous !== undefined
-    const first = output.append(isNew ? (previous as number) : code, dictionary, isNew)
-    if (previous !== undefined) {
-      dictionary.prefix[next] = previous
-      dictionary.suffix[next] = first
+    // No code could refer to a later phrase, so a full dictionary stays as it is until it is cleared.
+    if (endCode + starts.length <= maxCode) starts.push(output.length)
+    const phrase = code - firstPhraseCode
+    if (phrase < 0) output.append(code)
+    else output.repeat(starts[phrase] as number, starts[phrase + 1] as number)
+    if (output.length - yieldedAt >= bytesPerStep) {
+      yieldedAt = output.length
+      yield
     }
-    previous = code
-    next++
-    if (next === 1 << width) {
-      if (width < maxWidth) width++
-      else {
-        // The dictionary is full. No more codes are defined until it is cleared.
-        previous = undefined
-        next--
-      }
-    }
-    if (output.length < yieldAt) continue
-    yieldAt = output.length + 65_536
-    yield
   }
 }
 
@@ -102,23 +87,17 @@ class GrowingBuffer {
     return this.#bytes.subarray(0, this.length)
   }
 
-  /**
-   * Appends the bytes that `code` stands for, and returns the first of them.
-   * @param repeatsFirst whether to append the first byte once more at the end
-   */
-  append(code: number, { prefix, suffix }: Dictionary, repeatsFirst: boolean): number {
-    let size = 1
-    for (let at = code; at > endCode; at = prefix[at] as number) size++
-    const start = this.length
-    this.#grow(start + size + Number(repeatsFirst))
-    let at = code
-    for (let end = start + size - 1; end > start; end--) {
-      this.#bytes[end] = suffix[at] as number
-      at = prefix[at] as number
-    }
-    this.#bytes[start] = at
-    if (repeatsFirst) this.#bytes[start + size] = at
-    return at
+  append(byte: number): void {
+    this.#grow(this.length + 1)
+    this.#bytes[this.length - 1] = byte
+  }
+
+  /** Appends a copy of the bytes from `first` to `last`, inclusive. `last` may be the first byte of the copy itself. */
+  repeat(first: number, last: number): void {
+    const distance = this.length - first
+    this.#grow(last + distance + 1)
+    const bytes = this.#bytes
+    for (let at = first; at <= last; at++) bytes[at + distance] = bytes[at] as number
   }
 
   #grow(length: number): void {

@@ -39,7 +39,8 @@ export function compressLzw(input: Uint8Array): Buffer {
   return codes.finish()
 }
 
-class CodeWriter {
+/** Packs codes into bytes. */
+export class CodeWriter {
   readonly #bytes: number[] = []
   #bits = 0
   #count = 0

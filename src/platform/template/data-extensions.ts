@@ -1,7 +1,7 @@
 // The data that only Tocsin's templates have. They are methods, so printing the data, also as JSON, gives what
 // Alertmanager prints.
 
-import { indirect } from '../../formats/go/value/inspect-value.ts'
+import { dereference } from '../../formats/go/value/inspect-value.ts'
 import { type GoMethod, type GoType, Scalar, Struct, type Value } from '../../formats/go/value/value.ts'
 import { hasExpired } from '../../model/alert.ts'
 import { silenceURL } from '../../model/message/links.ts'
@@ -146,7 +146,7 @@ function methodsOf<E>(readers: Readonly<Record<string, (extensions: E) => Value>
   return new Map(
     Object.entries(readers).map(([name, read]) => {
       // Only `Extended` structs are made with the types that have these methods.
-      const call = (receiver: Value): Value => read((indirect(receiver).value as Extended<E>).extensions)
+      const call = (receiver: Value): Value => read((dereference(receiver).value as Extended<E>).extensions)
       return [name, { parameters: [], call }]
     }),
   )

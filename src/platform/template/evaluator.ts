@@ -4,7 +4,7 @@
 
 import { byteLength } from '../../formats/go/text/go-string.ts'
 import { goQuote } from '../../formats/go/text/quote.ts'
-import { indirect, typeOf, unwrapped } from '../../formats/go/value/inspect-value.ts'
+import { dereference, typeOf, unwrapped } from '../../formats/go/value/inspect-value.ts'
 import { complexType, GoMap, Interface, Scalar, type StructValue, type Value } from '../../formats/go/value/value.ts'
 import { type Access, Call, type Caller, type ComputedNode, type Environment, type Final } from './call.ts'
 import {
@@ -232,7 +232,7 @@ export class Evaluator implements Caller {
   /** Returns the value of `.name`: the result of a method, a struct's field, or the value of a map's key. */
   #fieldOf(start: Value, name: string, access: Access): Value {
     if (start === undefined) return undefined
-    const { value, isNil } = indirect(start)
+    const { value, isNil } = dereference(start)
     if (isNil && value instanceof Interface) this.fail(`nil pointer evaluating ${typeOf(start).name}.${name}`)
     const type = typeOf(value as Exclude<Value, undefined>)
     const method = type.methods.get(name)

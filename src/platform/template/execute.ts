@@ -2,7 +2,7 @@
 
 import { sprint } from '../../formats/go/format/printf.ts'
 import { goQuote } from '../../formats/go/text/quote.ts'
-import { indirect, integerIn, isTrue, unwrapped } from '../../formats/go/value/inspect-value.ts'
+import { dereference, integerIn, isTrue, unwrapped } from '../../formats/go/value/inspect-value.ts'
 import { elementOf, type GoFunction, GoMap, Scalar, Slice, type Value } from '../../formats/go/value/value.ts'
 import { type Budget, maxTemplateDepth } from './budget.ts'
 import { Evaluator } from './evaluator.ts'
@@ -161,7 +161,7 @@ class Executor {
     const evaluator = this.#evaluator
     const { declared } = evaluator
     const pipeline = evaluator.pipeline(dot, node.pipe)
-    const { value } = indirect(pipeline)
+    const { value } = dereference(pipeline)
     const inside = evaluator.declared
     let isEmpty = true
     for (const [index, element] of this.#rounds(value, node)) {

@@ -48,17 +48,11 @@ export function unwrapped(value: Value): Value {
 }
 
 /** Follows pointers and interfaces. `isNil` is true if one of them is nil. */
-export function indirect(value: Value): { readonly value: Value; readonly isNil: boolean } {
-  let at = value
-  for (;;) {
-    if (at instanceof Interface) {
-      if (at.value === undefined) return { value: at, isNil: true }
-      at = at.value
-    } else if (at instanceof Pointer) {
-      if (at.target === undefined) return { value: at, isNil: true }
-      at = at.target
-    } else return { value: at, isNil: false }
-  }
+export function dereference(value: Value): { readonly value: Value; readonly isNil: boolean } {
+  // A pointer always points to a struct, and an Interface never contains another one, so two steps are enough.
+  const content = unwrapped(value) ?? value
+  const target = content instanceof Pointer ? (content.target ?? content) : content
+  return { value: target, isNil: target instanceof Pointer || target instanceof Interface }
 }
 
 /** Returns true unless the value is nil, false, 0 or empty. */

@@ -3,7 +3,7 @@
 import { bytesOf, textOf } from '../../../formats/go/text/go-string.ts'
 import {
   byteValue,
-  indirect,
+  dereference,
   integerIn,
   lengthOf,
   textIn,
@@ -39,7 +39,7 @@ export const indexing: Readonly<Record<string, GoFunction>> = {
 
 function length(item: Value): number {
   if (item === undefined) throw new Error('reflect: call of reflect.Value.Type on zero Value')
-  const { value, isNil } = indirect(item)
+  const { value, isNil } = dereference(item)
   if (isNil) throw new Error('len of nil pointer')
   const count = lengthOf(value)
   if (count === undefined) throw new Error(`len of type ${typeName(value)}`)
@@ -51,7 +51,7 @@ function elementAt(item: Value, indexes: readonly Value[]): Value {
   if (at === undefined) throw new Error('index of untyped nil')
   for (const each of indexes) {
     const index = unwrapped(each)
-    const { value, isNil } = indirect(at)
+    const { value, isNil } = dereference(at)
     if (isNil) throw new Error('index of nil pointer')
     at = elementIn(value, index)
   }

@@ -12,6 +12,9 @@ interface Digits {
 /** The smallest positive exponent for which `%g` without a precision uses scientific notation. */
 const minExponentOfG = 6
 
+/** `%g` prints 0.0001, but 1e-05. */
+const maxLeadingZerosOfG = 3
+
 /**
  * Formats a number like strconv.FormatFloat.
  * @param precision the number of digits after the point, or for `g` the total number of digits. With -1, the result has
@@ -36,7 +39,7 @@ export function formatFloat(value: number, form: FloatForm, precision: number): 
     case 'f':
       return sign + plain(precision < 0 ? shortest(size) : roundedAfterPoint(size, precision), precision)
     case 'g':
-      return sign + general(size, precision)
+      return sign + compact(size, precision)
     case 'G':
       return formatFloat(value, 'g', precision).toUpperCase()
     default:
@@ -44,16 +47,12 @@ export function formatFloat(value: number, form: FloatForm, precision: number): 
   }
 }
 
-function general(size: number, precision: number): string {
-  const wanted = precision === 0 ? 1 : precision
-  const digits = precision < 0 ? shortest(size) : rounded(size, wanted)
-  let limit = wanted
-  if (limit > digits.digits.length && digits.digits.length >= digits.point) limit = digits.digits.length
-  if (precision < 0) limit = minExponentOfG
-  const exponent = size === 0 ? 0 : digits.point - 1
-  const trimmed = { digits: digits.digits.replace(/0+$/, ''), point: digits.point }
-  if (exponent < -4 || exponent >= limit) return withExponent(trimmed, -1)
-  return plain(trimmed, -1)
+/** Formats a number for `%g`: without trailing zeros, and with an exponent only if it is very small or large. */
+function compact(size: number, precision: number): string {
+  const maxWholeDigits = precision < 0 ? minExponentOfG : Math.max(precision, 1)
+  const { digits, point } = precision < 0 ? shortest(size) : rounded(size, maxWholeDigits)
+  const notation = -point > maxLeadingZerosOfG || point > maxWholeDigits ? withExponent : plain
+  return notation({ digits: digits.endsWith('0') ? digits.replace(/0+$/, '') : digits, point }, -1)
 }
 
 /** Formats digits with an exponent, such as `1.25e+07`. Precision -1 prints all digits. */

@@ -1,244 +1,138 @@
-// Implements Go's Sprintf, Sprint and Sprintln (fmt/print.go), including their error texts.
+// The template functions print, println and printf, as specified at https://pkg.go.dev/fmt. A mistake in a format is no
+// failure: it is reported in the output, as in `%!s(MISSING)`.
 
-import { integerIn, textIn, typeName } from '../value/inspect-value.ts'
-import { Interface, type Value } from '../value/value.ts'
-import { noFlags } from './formatter.ts'
-import { Printer } from './printer.ts'
+import { integerIn, textIn, typeName, unwrapped } from '../value/inspect-value.ts'
+import type { Value } from '../value/value.ts'
+import { type Directive, directiveAt, hasMisplacedIndex, numberInIndex } from './directive.ts'
+import { operandLayout } from './operand-layout.ts'
+import { enclosed, type Layout, Output } from './output.ts'
+import { plainStyle, styleOf } from './style.ts'
 
-/** The maximum width, precision and operand number. Larger numbers are errors in the format. */
-const maxNumber = 1_000_000
+const defaultStyle = plainStyle('v')
 
-/** Formats the operands like Go's Sprintf. Throws an Error only if the output is too long. */
-export function sprintf(format: string, operands: readonly Value[]): string {
-  return new FormatRun(format, operands).run()
-}
+/** The largest width or precision that `*` takes from an operand. */
+const maxSize = 1_000_000
 
 /** Prints the operands like Go's Sprint, with a space between two operands if neither is a string. */
 export function sprint(operands: readonly Value[]): string {
-  const [first] = operands
-  if (operands.length === 1 && typeof first === 'string') return first
-  const printer = new Printer()
-  let afterText = true
-  for (const operand of operands) {
-    const isText = textIn(bare(operand)) !== undefined
-    if (!isText && !afterText) printer.write(' ')
-    printer.operand(bare(operand), 'v')
-    afterText = isText
+  if (operands.length === 1 && typeof operands[0] === 'string') return operands[0]
+  const output = new Output()
+  for (let index = 0; index < operands.length; index++) {
+    if (index > 0 && !isText(operands[index - 1]) && !isText(operands[index])) output.add(' ')
+    output.add(operandLayout(operands[index], defaultStyle))
   }
-  return printer.text
+  return output.text
 }
 
 /** Prints the operands like Go's Sprintln, with spaces between them and a newline at the end. */
 export function sprintln(operands: readonly Value[]): string {
-  const printer = new Printer()
-  for (const [index, operand] of operands.entries()) {
-    if (index > 0) printer.write(' ')
-    printer.operand(bare(operand), 'v')
+  const output = new Output()
+  for (let index = 0; index < operands.length; index++) {
+    if (index > 0) output.add(' ')
+    output.add(operandLayout(operands[index], defaultStyle))
   }
-  return `${printer.text}\n`
+  return `${output.text}\n`
 }
 
-function bare(operand: Value): Value {
-  return operand instanceof Interface ? operand.value : operand
+/** Formats the operands like Go's Sprintf. Throws an Error if the output is too long, or a value cannot be printed. */
+export function sprintf(format: string, operands: readonly Value[]): string {
+  const cursor = new OperandCursor(operands)
+  let lastBracket: number | undefined
+  const output = new Output()
+  let position = 0
+  for (let start = format.indexOf('%'); start >= 0; start = format.indexOf('%', position)) {
+    output.add(format.slice(position, start))
+    // Most directives are as simple as `%s`, and matching the pattern would take longer than printing them.
+    const next = format.charAt(start + 1)
+    if (next === '%' || (next >= 'a' && next <= 'z' && cursor.hasNext)) {
+      output.add(next === '%' ? next : operandLayout(cursor.take(), plainStyle(next)))
+      position = start + 2
+      continue
+    }
+    // `includes` is much faster than `lastIndexOf`, and few formats have brackets.
+    lastBracket ??= format.includes(']') ? format.lastIndexOf(']') : -1
+    const directive = directiveAt(format, start, lastBracket)
+    output.add(applyDirective(directive, cursor))
+    position = directive.end
+  }
+  output.add(format.slice(position))
+  const { surplus } = cursor
+  if (surplus !== undefined) output.add(surplusLayout(surplus))
+  return output.text
 }
 
-class FormatRun {
-  readonly #format: string
+function isText(operand: Value): boolean {
+  return textIn(unwrapped(operand)) !== undefined
+}
+
+/** Takes the directive's operands from the cursor. */
+function applyDirective(directive: Directive, cursor: OperandCursor): Layout {
+  const { flags, verb } = directive
+  const foundWidth = cursor.seek(directive.widthIndex)
+  const width = sizeOf(directive.width, cursor)
+  const foundPrecision = cursor.seek(directive.precisionIndex)
+  const size = sizeOf(directive.precision, cursor)
+  const precision = size !== undefined && size >= 0 ? size : undefined
+  const foundAll = cursor.seek(directive.verbIndex) && foundWidth && foundPrecision
+
+  let errors = ''
+  if (directive.width === '*' && width === undefined) errors += '%!(BADWIDTH)'
+  if (directive.precision === '*' && precision === undefined) errors += '%!(BADPREC)'
+  if (verb === '') return `${errors}%!(NOVERB)`
+  if (verb === '%') return `${errors}%`
+  if (!foundAll || hasMisplacedIndex(directive)) return `${errors}%!${verb}(BADINDEX)`
+  if (!cursor.hasNext) return `${errors}%!${verb}(MISSING)`
+  return enclosed(errors, operandLayout(cursor.take(), styleOf({ verb, flags, width: width ?? 0, precision })))
+}
+
+/** Returns a width or a precision, or undefined if it is absent or its operand is unsuitable. */
+function sizeOf(written: string | undefined, cursor: OperandCursor): number | undefined {
+  if (written === undefined) return undefined
+  if (written !== '*') return Number(written)
+  const size = integerIn(cursor.take())
+  return size !== undefined && size >= -maxSize && size <= maxSize ? Number(size) : undefined
+}
+
+/** Reports the operands that the format has not used, as in `%!(EXTRA int=3, <nil>)`. */
+function surplusLayout(operands: readonly Value[]): Layout {
+  const element = (index: number): Layout => {
+    const value = unwrapped(operands[index])
+    return enclosed(value === undefined ? '' : `${typeName(value)}=`, operandLayout(value, defaultStyle))
+  }
+  return { open: '%!(EXTRA ', count: operands.length, element, separator: ', ', close: ')' }
+}
+
+/** Hands out the operands of a format in order. After an index such as `[2]`, it continues from that operand. */
+class OperandCursor {
   readonly #operands: readonly Value[]
-  readonly #printer = new Printer()
-  #at = 0
-  /** The index of the next operand. */
-  #next = 0
-  /**
-   * True once the format has contained an operand number such as `[3]`. Unused operands are not an error in such a
-   * format.
-   */
-  #isReordered = false
-  /** False if the current verb has an invalid operand number. */
-  #isGoodIndex = true
-  /** True if an operand number has just been read. */
-  #isAfterIndex = false
+  #position = 0
+  #isSequential = true
 
-  constructor(format: string, operands: readonly Value[]) {
-    this.#format = format
+  constructor(operands: readonly Value[]) {
     this.#operands = operands
   }
 
-  run(): string {
-    for (;;) {
-      const percent = this.#format.indexOf('%', this.#at)
-      this.#printer.write(this.#format.slice(this.#at, percent < 0 ? undefined : percent))
-      if (percent < 0) break
-      this.#at = percent + 1
-      if (!this.#directive()) break
-    }
-    this.#reportExtra()
-    return this.#printer.text
+  get hasNext(): boolean {
+    return this.#position < this.#operands.length
   }
 
-  /** Prints one verb with its flags, width and precision. Returns false at the end of the format. */
-  #directive(): boolean {
-    const { flags } = this.#printer
-    Object.assign(flags, noFlags())
-    this.#isGoodIndex = true
-    this.#isAfterIndex = false
-    this.#readFlags()
-    this.#readIndex()
-    this.#readWidth()
-    this.#readPrecision()
-    if (!this.#isAfterIndex) this.#readIndex()
-    if (this.#at >= this.#format.length) {
-      this.#printer.write('%!(NOVERB)')
-      return false
-    }
-    const verb = String.fromCodePoint(this.#format.codePointAt(this.#at) as number)
-    this.#at += verb.length
-    this.#print(verb)
+  /** The operands that are left over by mistake. A format with an index need not use them all. */
+  get surplus(): readonly Value[] | undefined {
+    return this.#isSequential && this.hasNext ? this.#operands.slice(this.#position) : undefined
+  }
+
+  /** Returns the next operand, or nil after the last one. */
+  take(): Value {
+    return unwrapped(this.#operands[this.#position++])
+  }
+
+  /** Moves to the index, if there is one. Returns false, without moving, if the index names no operand. */
+  seek(index: string | undefined): boolean {
+    if (index === undefined) return true
+    this.#isSequential = false
+    const number = numberInIndex(index)
+    if (number === undefined || number < 1 || number > this.#operands.length) return false
+    this.#position = number - 1
     return true
-  }
-
-  #print(verb: string): void {
-    const { flags } = this.#printer
-    if (verb === '%') this.#printer.write('%')
-    else if (!this.#isGoodIndex) this.#printer.write(`%!${verb}(BADINDEX)`)
-    else if (this.#next >= this.#operands.length) this.#printer.write(`%!${verb}(MISSING)`)
-    else {
-      if (verb === 'v' || verb === 'w') {
-        flags.sharpV = flags.sharp
-        flags.sharp = false
-        flags.plusV = flags.plus
-        flags.plus = false
-      }
-      this.#printer.operand(bare(this.#operands[this.#next++]), verb)
-    }
-  }
-
-  #readFlags(): void {
-    const { flags } = this.#printer
-    for (; this.#at < this.#format.length; this.#at++) {
-      switch (this.#format[this.#at]) {
-        case '#':
-          flags.sharp = true
-          break
-        case '0':
-          flags.zero = true
-          break
-        case '+':
-          flags.plus = true
-          break
-        case '-':
-          flags.minus = true
-          break
-        case ' ':
-          flags.space = true
-          break
-        default:
-          return
-      }
-    }
-  }
-
-  #readWidth(): void {
-    const { flags } = this.#printer
-    if (this.#format[this.#at] === '*') {
-      this.#at++
-      const width = this.#numberOperand()
-      if (width === undefined) this.#printer.write('%!(BADWIDTH)')
-      flags.width = width === undefined ? undefined : Math.abs(width)
-      if (width !== undefined && width < 0) {
-        flags.minus = true
-        flags.zero = false
-      }
-      this.#isAfterIndex = false
-      return
-    }
-    flags.width = this.#readNumber(this.#format.length)
-    // An operand number must not stand before a width, as in `%[3]2d`.
-    if (this.#isAfterIndex && flags.width !== undefined) this.#isGoodIndex = false
-  }
-
-  #readPrecision(): void {
-    const { flags } = this.#printer
-    // A point at the end of the format is an invalid verb, not a precision.
-    if (this.#format[this.#at] !== '.' || this.#at + 1 >= this.#format.length) return
-    this.#at++
-    // An operand number must not stand before a precision, as in `%[3].2d`.
-    if (this.#isAfterIndex) this.#isGoodIndex = false
-    this.#readIndex()
-    if (this.#format[this.#at] !== '*') {
-      flags.precision = this.#readNumber(this.#format.length) ?? 0
-      return
-    }
-    this.#at++
-    const precision = this.#numberOperand()
-    flags.precision = precision === undefined || precision < 0 ? undefined : precision
-    if (flags.precision === undefined) this.#printer.write('%!(BADPREC)')
-    this.#isAfterIndex = false
-  }
-
-  /** Reads an operand number such as `[3]`, if there is one. Operand numbers start at 1. */
-  #readIndex(): void {
-    if (this.#format[this.#at] !== '[') {
-      this.#isAfterIndex = false
-      return
-    }
-    this.#isReordered = true
-    const open = this.#at
-    const close = this.#format.indexOf(']', open + 1)
-    // The shortest operand number, such as `[1]`, has three characters.
-    if (close < 0 || this.#format.length - open < 3) {
-      this.#isGoodIndex = false
-      this.#isAfterIndex = false
-      this.#at = open + 1
-      return
-    }
-    this.#at = open + 1
-    const number = this.#readNumber(close)
-    const isNumber = number !== undefined && this.#at === close
-    this.#at = close + 1
-    this.#isAfterIndex = isNumber
-    if (isNumber && number >= 1 && number <= this.#operands.length) this.#next = number - 1
-    else this.#isGoodIndex = false
-  }
-
-  #readNumber(end: number): number | undefined {
-    let number: number | undefined
-    while (this.#at < end) {
-      const digit = this.#format.charCodeAt(this.#at) - 0x30
-      if (digit < 0 || digit > 9) return number
-      if (number !== undefined && number > maxNumber) {
-        this.#at = end
-        return undefined
-      }
-      number = (number ?? 0) * 10 + digit
-      this.#at++
-    }
-    return number
-  }
-
-  /**
-   * Returns the width or precision that an operand sets for a `*`. Returns undefined if the operand is missing or
-   * invalid.
-   */
-  #numberOperand(): number | undefined {
-    if (this.#next >= this.#operands.length) return undefined
-    const number = integerIn(bare(this.#operands[this.#next++]))
-    return number === undefined || number > maxNumber || number < -maxNumber ? undefined : Number(number)
-  }
-
-  #reportExtra(): void {
-    if (this.#isReordered || this.#next >= this.#operands.length) return
-    Object.assign(this.#printer.flags, noFlags())
-    this.#printer.write('%!(EXTRA ')
-    for (const [index, operand] of this.#operands.slice(this.#next).entries()) {
-      const value = bare(operand)
-      if (index > 0) this.#printer.write(', ')
-      if (value === undefined) this.#printer.write('<nil>')
-      else {
-        this.#printer.write(`${typeName(value)}=`)
-        this.#printer.operand(value, 'v')
-      }
-    }
-    this.#printer.write(')')
   }
 }

@@ -22,6 +22,7 @@ describe('addresses', () => {
     ['"two words"@b', ['"two words"@b']],
     ['"a> BODY=8BITMIME"@b', ['"a> BODY=8BITMIME"@b']],
     ['"quo\\"te\\\\"@b', ['"quo\\"te\\\\"@b']],
+    ['"a\\\u2028"@b', ['"a\\\\\u2028"@b']],
     ["o'brien+x!#$%&*/=?^_`{|}~-@b", ["o'brien+x!#$%&*/=?^_`{|}~-@b"]],
   ])('%s', (text, expected) => {
     expect(parseAddressList(text)).toEqual(expected)
@@ -30,6 +31,10 @@ describe('addresses', () => {
   test.each([
     ['', 'missing address'],
     ['  ,', 'missing address'],
+    ['Nobody:;,', 'missing address'],
+    ['"Jane Doe"', 'missing <address> at the end'],
+    ['"Jane Doe"@b.', 'missing <address> before "@b."'],
+    ['<"Jane Doe"', 'missing @ at the end'],
     ['jane', 'missing @ at the end'],
     ['Jane Doe', 'missing <address> at the end'],
     ['a..b@c', 'misplaced dot before "@c"'],

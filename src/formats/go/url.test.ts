@@ -26,6 +26,13 @@ test.each([
   expect(formatGoUrl(parseGoUrl(text))).toBe(printed)
 })
 
+test.each([
+  [{ path: '/a?', rawPath: '/%61?' }, 'http://x/a%3F'],
+  [{ fragment: 'a?', rawFragment: '%61?' }, 'http://x#%61?'],
+])('a question mark in %j', (change, printed) => {
+  expect(formatGoUrl({ ...parseGoUrl('http://x'), ...change })).toBe(printed)
+})
+
 test('a password can be hidden', () => {
   expect(formatGoUrl(parseGoUrl('http://u:hunter2@x/'), { hidePassword: true })).toBe('http://u:xxxxx@x/')
   expect(formatGoUrl(parseGoUrl('http://u@x/'), { hidePassword: true })).toBe('http://u@x/')

@@ -22,29 +22,19 @@ export function parseNoProxy(list: string): Bypass {
 type Rule = (hostname: string, port: string) => boolean
 
 function parseRule(entry: string): Rule {
-  if (entry === '*') return () => true
-  const cidr = parseCidr(entry)
-  if (cidr !== undefined) return (hostname) => contains(cidr, hostname)
-
-  const { host, port } = splitPort(entry)
-  if (host === '') return () => false
-  if (isIP(host) !== 0) {
-    const address = new BlockList()
-    address.addAddress(host, family(host))
-    return (hostname, targetPort) => contains(address, hostname) && isPortMatch(port, targetPort)
+  const { host, port: onlyPort } = splitPort(entry)
+  // A single IP address is a network with a prefix of full length.
+  const block = parseCidr(entry) ?? parseCidr(`${host}/${isIP(host) === 6 ? 128 : 32}`)
+  return (hostname, port) => {
+    if (onlyPort !== '' && onlyPort !== port) return false
+    return block === undefined ? entry === '*' || isInDomain(hostname, host) : contains(block, hostname)
   }
-  return domainRule(host.startsWith('*.') ? host.slice(1) : host, port)
 }
 
-/** `foo.com` matches itself and its subdomains, `.foo.com` only the subdomains. */
-function domainRule(domain: string, port: string): Rule {
-  const suffix = domain.startsWith('.') ? domain : `.${domain}`
-  const exact = domain.startsWith('.') ? undefined : domain
-  return (hostname, targetPort) => (hostname.endsWith(suffix) || hostname === exact) && isPortMatch(port, targetPort)
-}
-
-function isPortMatch(wanted: string, port: string): boolean {
-  return wanted === '' || wanted === port
+/** `corp.example` covers that host and all below it. With `.` or `*.` in front, the host itself is left out. */
+function isInDomain(hostname: string, domain: string): boolean {
+  if (/^\*?\./.test(domain)) return hostname.endsWith(domain.slice(domain.indexOf('.')))
+  return domain !== '' && `.${hostname}`.endsWith(`.${domain}`)
 }
 
 function splitPort(entry: string): { host: string; port: string } {

@@ -32,5 +32,6 @@ export function overrides(claim: KnownMember, record: KnownMember): boolean {
 /** Whether others who believe `claim` would keep a wrong record of this member, even after hearing `self`. */
 export function misrepresents(claim: KnownMember, self: KnownMember): boolean {
   const isAccurate = isSameAddress(claim, self) && claim.meta.equals(self.meta) && claim.versions.equals(self.versions)
+  // With wrong details, even a tie does harm, because the others then keep what they have.
   return isAccurate ? overrides(claim, self) : !overrides(self, claim)
 }

@@ -6,8 +6,8 @@ import { IncompleteError, MsgpackReader } from './msgpack.ts'
 import { decompressed, removeLabel } from './packet.ts'
 
 /**
- * The maximum number of bytes that are read from a connection, before and after decompression. As in memberlist
- * (net.go, maxDecompressedBytes).
+ * The maximum number of bytes that are read from a connection, before and after decompression. Alertmanager has the
+ * same limit.
  */
 const maxStreamSize = 40 * 1024 * 1024
 

@@ -47,13 +47,13 @@ const transitions: Readonly<Record<State, readonly Transition[]>> = {
 
 /** The ways in which a mailbox can break off. The longest match wins, and the error points to its end. */
 const brokenMailboxes: Readonly<Record<string, RegExp>> = {
-  'missing <address>': sticky(`${word}[c ]*${displayName}|s[c ]*`),
-  'missing address': sticky(`${opening}Q?|Q`),
-  'missing @': sticky(upToAtSign),
-  'missing domain': sticky(`${upToAtSign}@ ?L?`),
-  'missing >': sticky(opening + bareAddress),
-  'misplaced dot': sticky(`(?:${upToAtSign}@ ?|${opening})?A`),
-  'unclosed comment': sticky(`${displayName}C`),
+  'missing <address>': sticky(`${word}[c ]*${displayName}|s[c ]*`), // Database team
+  'missing address': sticky(`${opening}Q?|Q`), // Ops <
+  'missing @': sticky(upToAtSign), // ops
+  'missing domain': sticky(`${upToAtSign}@ ?L?`), // ops@
+  'missing >': sticky(opening + bareAddress), // Ops <ops@example.org
+  'misplaced dot': sticky(`(?:${upToAtSign}@ ?|${opening})?A`), // ops@example..org
+  'unclosed comment': sticky(`${displayName}C`), // Ops (day
 }
 const brokenSeparators: Readonly<Record<string, RegExp>> = { 'unclosed comment': sticky('C') }
 
@@ -101,7 +101,8 @@ function validTokens(text: string): Tokens {
   let state: State = 'entry'
   let at = shape.search(/[^, ]|$/)
   // A list may end with a comma, but only if it has an address.
-  while (at < shape.length || !(state === 'afterEntry' || (state === 'entry' && shape.includes('@')))) {
+  const finalStates: readonly State[] = shape.includes('@') ? ['afterEntry', 'entry'] : ['afterEntry']
+  while (at < shape.length || !finalStates.includes(state)) {
     const step: Transition | undefined = transitions[state].find(({ pattern }) => matchEnd(pattern, shape, at) >= 0)
     if (step === undefined) throw new Error(describeError(tokens, { state, at }))
     state = step.next

@@ -3,9 +3,9 @@
 
 import { isTrue, textIn, typeOf, unwrapped } from '../../formats/go/value/inspect-value.ts'
 import {
+  acceptsNil,
   anyType,
   type CallContext,
-  canBeNil,
   type GoFunction,
   GoMap,
   type GoMethod,
@@ -13,7 +13,7 @@ import {
   Interface,
   isAssignable,
   Pointer,
-  reflectValueType,
+  rawValueType,
   Scalar,
   Slice,
   type Value,
@@ -132,10 +132,10 @@ export class Call {
     const { dot, final } = this.#site.access
     let value: Value
     for (const operand of this.#operands) {
-      value = this.#argument(dot, reflectValueType, operand)
+      value = this.#argument(dot, rawValueType, operand)
       if (isTrue(unwrapped(value)) === (name === 'or')) return value
     }
-    return final === undefined ? value : this.#checked(final.value, reflectValueType)
+    return final === undefined ? value : this.#checked(final.value, rawValueType)
   }
 
   /** `call` always fails, since Alertmanager's data has no functions. */
@@ -171,8 +171,8 @@ export class Call {
       case 'dot':
         return this.#checked(dot, type)
       case 'nil':
-        if (!canBeNil(type)) this.#caller.fail(`cannot assign nil to ${type.name}`)
-        return type === reflectValueType || type === anyType ? undefined : zeroOf(type)
+        if (!acceptsNil(type)) this.#caller.fail(`cannot assign nil to ${type.name}`)
+        return type === rawValueType || type === anyType ? undefined : zeroOf(type)
       case 'bool':
       case 'string':
       case 'number':
@@ -187,7 +187,7 @@ export class Call {
     const typed = (value: Value): Value => {
       return type.methods.size > 0 ? new Scalar(type, value as string | bigint) : value
     }
-    if (type === anyType || type === reflectValueType)
+    if (type === anyType || type === rawValueType)
       return node.kind === 'number' ? this.#caller.constant(node) : node.value
     switch (type.kind) {
       case 'string':
@@ -205,10 +205,10 @@ export class Call {
 
   /** Returns the value if it fits the parameter, and fails otherwise. */
   #checked(value: Value, type: GoType): Value {
-    if (type === reflectValueType) return value
+    if (type === rawValueType) return value
     if (value === undefined) {
       if (type === anyType) return undefined
-      return canBeNil(type) ? zeroOf(type) : this.#caller.fail(`invalid value; expected ${type.name}`)
+      return acceptsNil(type) ? zeroOf(type) : this.#caller.fail(`invalid value; expected ${type.name}`)
     }
     if (type === anyType) return unwrapped(value)
     if (isAssignable(typeOf(value), type)) return value

@@ -69,7 +69,7 @@ export function withExtensions({ target }: Pointer, extensions: DataExtensions):
 }
 
 /** Returns the route labels of a template's data, and whether their values are already rendered. */
-export function routeLabelsOf(data: Value): {
+export function routeLabelTexts(data: Value): {
   readonly labels: Pick<MapEntries, 'get'>
   readonly areRendered: boolean
 } {

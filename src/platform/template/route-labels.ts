@@ -1,7 +1,7 @@
 // Renders the labels of a route on demand. They are templates, and can use each other with `routeLabels "team"`.
 
 import type { Value } from '../../formats/go/value/value.ts'
-import { routeLabelsOf } from './data.ts'
+import { routeLabelTexts } from './data.ts'
 
 type Resolver = (name: string) => string
 
@@ -10,8 +10,8 @@ type Resolver = (name: string) => string
  * at most once. The function throws an Error if labels refer to each other in a cycle.
  * @param render renders a label's text, and asks `resolve` for the labels that the text uses
  */
-export function routeLabelResolver(data: Value, render: (text: string, resolve: Resolver) => string): Resolver {
-  const { labels, areRendered } = routeLabelsOf(data)
+export function lazyRouteLabels(data: Value, render: (text: string, resolve: Resolver) => string): Resolver {
+  const { labels, areRendered } = routeLabelTexts(data)
   const textOf: Resolver = (name) => String(labels.get(name) ?? '')
   if (areRendered) return textOf
   const values = new Map<string, string>()

@@ -7,7 +7,7 @@ import { type Execution, execute } from './execute.ts'
 import { templateFunctions } from './functions/template-functions.ts'
 import { isEmptyList, type Tree } from './parse/nodes.ts'
 import { parseTemplate } from './parse/parser.ts'
-import { routeLabelResolver } from './route-labels.ts'
+import { lazyRouteLabels } from './route-labels.ts'
 
 /**
  * The maximum number of cached texts. A configuration has fewer texts, so the limit only matters if texts change all
@@ -119,7 +119,7 @@ export class TemplateSet {
    * refer to each other in a cycle.
    */
   routeLabels(data: Value, now: number, budget: Budget = Budget.forData(0)): (name: string) => string {
-    return routeLabelResolver(data, (text, routeLabel) => this.#render(text, data, { now, budget, routeLabel }))
+    return lazyRouteLabels(data, (text, routeLabel) => this.#render(text, data, { now, budget, routeLabel }))
   }
 
   get #trees(): Map<string, Tree> {

@@ -102,9 +102,7 @@ function roundedAfterPoint(size: number, places: number, count?: number): Digits
   else denominator <<= BigInt(-exponent)
   if (kept > 0) numerator *= 10n ** BigInt(kept)
   else denominator *= 10n ** BigInt(-kept)
-  let quotient = numerator / denominator
-  const twice = (numerator % denominator) * 2n
-  if (twice > denominator || (twice === denominator && quotient % 2n === 1n)) quotient++
+  const quotient = roundedQuotient(numerator, denominator)
   if (quotient === 0n) return { digits: '', point: 0 }
   const digits = quotient.toString()
   const result = { digits, point: digits.length - kept }
@@ -132,29 +130,21 @@ function binary(size: number): string {
 
 /** Formats a number for `%x`, such as `0x1.8p+01`. */
 function hexadecimal(size: number, precision: number): string {
-  let { mantissa, exponent } = split(size)
-  if (mantissa === 0n) return `0x0${precision > 0 ? `.${'0'.repeat(precision)}` : ''}p+00`
-  // Shifts the mantissa until its highest bit is bit 60. The 60 bits below it are the 15 hexadecimal digits after the
-  // point.
-  while (mantissa < 1n << 60n) {
-    mantissa <<= 1n
-    exponent--
-  }
-  exponent += 60
-  if (precision >= 0 && precision < 15) {
-    const shift = BigInt(60 - precision * 4)
-    const rest = mantissa & ((1n << shift) - 1n)
-    const half = 1n << (shift - 1n)
-    mantissa >>= shift
-    if (rest > half || (rest === half && mantissa % 2n === 1n)) mantissa++
-    mantissa <<= shift
-    if (mantissa >= 1n << 61n) {
-      mantissa >>= 1n
-      exponent++
-    }
-  }
-  const digits = mantissa.toString(16).slice(1)
-  const fraction = precision < 0 ? digits.replace(/0+$/, '') : digits.slice(0, precision).padEnd(precision, '0')
-  const sign = exponent < 0 ? '-' : '+'
-  return `0x1${fraction === '' ? '' : `.${fraction}`}p${sign}${String(Math.abs(exponent)).padStart(2, '0')}`
+  const { mantissa, exponent } = split(size)
+  const bitsAfterPoint = mantissa.toString(2).length - 1
+  // Thirteen digits hold all the bits of a double.
+  const places = precision < 0 ? 13 : Math.min(precision, 13)
+  const digits = roundedQuotient(mantissa * 16n ** BigInt(places), 2n ** BigInt(bitsAfterPoint)).toString(16)
+  // Rounding can turn 1.ff into 2.0, which is 1.0 with the next exponent.
+  const power = size === 0 ? 0 : exponent + bitsAfterPoint + Number(digits.startsWith('2'))
+  const fraction = digits.slice(1).replace(/0+$/, '').padEnd(precision, '0')
+  const suffix = `p${power < 0 ? '-' : '+'}${String(Math.abs(power)).padStart(2, '0')}`
+  return `0x${size === 0 ? 0 : 1}${fraction && `.${fraction}`}${suffix}`
+}
+
+/** Divides, and rounds a half to the even neighbour. */
+function roundedQuotient(numerator: bigint, denominator: bigint): bigint {
+  const quotient = numerator / denominator
+  const twice = (numerator % denominator) * 2n
+  return twice > denominator || (twice === denominator && quotient % 2n === 1n) ? quotient + 1n : quotient
 }

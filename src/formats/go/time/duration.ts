@@ -6,7 +6,6 @@ const microsecond = 1_000n
 const millisecond = 1_000_000n
 const second = 1_000_000_000n
 const minute = 60n * second
-const maxDuration = 2n ** 63n - 1n
 
 const units: ReadonlyMap<string, bigint> = new Map([
   ['ns', 1n],
@@ -24,29 +23,20 @@ const units: ReadonlyMap<string, bigint> = new Map([
  * message.
  */
 export function parseNanoseconds(text: string): bigint {
-  const invalid = () => new Error(`time: invalid duration ${quoteTimeText(text)}`)
-  const isNegative = text.startsWith('-')
-  let rest = /^[+-]/.test(text) ? text.slice(1) : text
-  if (rest === '0') return 0n
-  if (rest === '') throw invalid()
-
+  if (/^[-+]?0$/.test(text)) return 0n
+  const problem = (reason: string): Error => new Error(`time: ${reason} duration ${quoteTimeText(text)}`)
+  const sign = text.startsWith('-') ? -1n : 1n
   let total = 0n
-  while (rest !== '') {
-    const [number, whole = '', fraction = ''] = /^([0-9]*)(?:\.([0-9]*))?/.exec(rest) as RegExpExecArray
-    if (whole === '' && fraction === '') throw invalid()
-    rest = rest.slice(number.length)
-    const name = /^[^.0-9]*/.exec(rest)?.[0] ?? ''
-    if (name === '') throw new Error(`time: missing unit in duration ${quoteTimeText(text)}`)
-    rest = rest.slice(name.length)
+  // A new term begins wherever a number follows a unit.
+  for (const term of text.replace(/^[-+]/, '').split(/(?<=[^\d.])(?=[\d.])/)) {
+    const [, whole, fraction = '', name = ''] = /^(?=\.?\d)(\d*)\.?(\d*)([^.]*)/.exec(term) ?? []
+    if (whole === undefined) throw problem('invalid')
     const unit = units.get(name)
-    if (unit === undefined) {
-      throw new Error(`time: unknown unit ${quoteTimeText(name)} in duration ${quoteTimeText(text)}`)
-    }
-    total += BigInt(whole || '0') * unit + (BigInt(fraction || '0') * unit) / 10n ** BigInt(fraction.length)
-    // The smallest int64 is -maxDuration - 1.
-    if (total > maxDuration + (isNegative ? 1n : 0n)) throw invalid()
+    if (unit === undefined) throw problem(name === '' ? 'missing unit in' : `unknown unit ${quoteTimeText(name)} in`)
+    total += (sign * BigInt(whole + fraction) * unit) / 10n ** BigInt(fraction.length)
+    if (total !== BigInt.asIntN(64, total)) throw problem('invalid')
   }
-  return isNegative ? -total : total
+  return total
 }
 
 /** Formats a duration as `1m30s`, `1.5s`, `250ms` or `0s`, like Go's Duration.String. */

@@ -7,8 +7,7 @@ export interface LayoutPart {
   readonly element: string | undefined
 }
 
-// The pattern lists longer elements before their prefixes, as Go does. In a layout, `_2006` is a literal `_` and a
-// year.
+// Longer elements come before their prefixes. `backup_2006` ends in a year, although `_2` is an element too.
 const element =
   /January|Jan(?![a-z])|Monday|Mon(?![a-z])|MST|0[1-6]|002|15|1|2006|2|__2|_2(?!006)|3|4|5|PM|pm|[-Z]07(?:0000|:00:00|00|:00)?|[.,](?:0+|9+)(?![0-9])/g
 

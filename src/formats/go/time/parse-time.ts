@@ -90,8 +90,8 @@ function dateOf(fields: TimeFields): { year: number; month: number; day: number 
 }
 
 function hourOf({ hour = 0, am, pm }: TimeFields): number {
-  const adjusted = pm && hour < 12 ? hour + 12 : hour
-  return am && adjusted === 12 ? 0 : adjusted
+  if (hour === 12) return am ? 0 : 12
+  return pm ? (hour % 12) + 12 : hour
 }
 
 /** An abbreviation is only a label, and `CET` has no offset. The exception is a name such as `GMT+3`. */

@@ -1,5 +1,5 @@
-// Quotes a text like the error messages of Go's package time (time/format.go quote). Control characters and non-ASCII
-// bytes become `\xNN`.
+// Quotes a text like the error messages of Go's package time. Control characters and non-ASCII bytes
+// become `\xNN`.
 
 import { bytesOf } from '../text/go-string.ts'
 

@@ -220,7 +220,7 @@ export const stringType: GoType = basic('string', 'string')
 /** The type `interface {}`, which accepts any value. */
 export const anyType: GoType = { ...basic('interface {}', 'interface'), isNamed: false }
 /** The parameter type of Go's built-in template functions. It accepts any value, including nil. */
-export const reflectValueType: GoType = basic('reflect.Value', 'struct')
+export const rawValueType: GoType = basic('reflect.Value', 'struct')
 
 export function sliceOf(element: GoType): GoType {
   return { name: `[]${element.name}`, kind: 'slice', isNamed: false, element, methods: noMethods }
@@ -258,8 +258,8 @@ export function isAssignable(from: GoType, to: GoType): boolean {
 }
 
 /** Returns true if nil can be passed for a parameter of the type. */
-export function canBeNil(type: GoType): boolean {
-  return type === reflectValueType || ['interface', 'map', 'pointer', 'slice'].includes(type.kind)
+export function acceptsNil(type: GoType): boolean {
+  return type === rawValueType || ['interface', 'map', 'pointer', 'slice'].includes(type.kind)
 }
 
 /** Returns true if Go can compare values of the type with `==`. */

@@ -30,7 +30,9 @@ function invalidPosition(text: string): number | undefined {
   const padding = signs.slice(0, required).filter((sign) => sign !== undefined)
   const end = digits.length + padding.join('').length
   const isHalfPadded = required === 2 && padding.length === 1
+  // `ZA=x` is reported at its `=`, and `ZA!` at the `!`.
   if (end < text.length) return isHalfPadded ? end - 1 : end
+  // `ZA=` is reported at its end, and `ZA` at the start of the incomplete group.
   if (isHalfPadded) return end
   return inLastGroup > 0 && padding.length === 0 ? end - inLastGroup : undefined
 }

@@ -18,7 +18,7 @@ import {
   GoMap,
   isComparable,
   Pointer,
-  reflectValueType,
+  rawValueType,
   Scalar,
   Slice,
   type StructValue,
@@ -28,7 +28,7 @@ import {
 /** The kind of a value in comparisons. Undefined for lists, maps, structs, pointers and nil. */
 type BasicKind = 'bool' | 'complex' | 'int' | 'float' | 'string' | 'uint' | undefined
 
-const two = [reflectValueType, reflectValueType]
+const two = [rawValueType, rawValueType]
 
 export const comparisons: Readonly<Record<string, GoFunction>> = {
   eq: { parameters: two, isVariadic: true, call: ([first, ...others]) => equalsOne(first, others) },

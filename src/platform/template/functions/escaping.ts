@@ -1,5 +1,4 @@
-// The template functions html, js, urlquery and urlUnescape. This file follows Go's text/template (funcs.go) and
-// net/url.
+// The template functions html, js, urlquery and urlUnescape.
 
 import { sprint } from '../../../formats/go/format/printf.ts'
 import { bytesOf, textOf } from '../../../formats/go/text/go-string.ts'

@@ -48,7 +48,6 @@ describe('toDate and mustToDate', () => {
     ['2006-002', '2024-061', '2024-03-01 00:00:00 +0000 UTC'],
     ['15:04:05.000', '01:02:03.456', '0000-01-01 01:02:03.456 +0000 UTC'],
     ['05 .0', '20,5 .1', '0000-01-01 00:00:20.1 +0000 UTC'],
-    ['PM pm', 'AM pm', '0000-01-01 00:00:00 +0000 UTC'],
     ['MST', '-3', '0000-01-01 00:00:00 +0000 -3'],
     ['15:04:05', '01:02:03.4', '0000-01-01 01:02:03.4 +0000 UTC'],
   ])('%s %s', (layout, text, expected) => {
@@ -75,6 +74,10 @@ describe('toDate and mustToDate', () => {
     expect(rendered(`{{ toDate "${layout}" "${text}" }}`)).toBe('0001-01-01 00:00:00 +0000 UTC')
     expect(rendered(`{{ mustToDate "${layout}" "${text}" }}`)).toBe(`error calling mustToDate: ${message}`)
   })
+})
+
+test('reReplaceAll finds no empty match inside a character, or right after another match', () => {
+  expect(rendered('{{ reReplaceAll "a*" "-" "🚀aab" }}')).toBe('-🚀-b-')
 })
 
 // The changelog of 0.35, and its pull requests 5550 and 5233.

@@ -16,7 +16,7 @@ import {
   type GoFunction,
   GoMap,
   isAssignable,
-  reflectValueType,
+  rawValueType,
   Scalar,
   Slice,
   stringType,
@@ -25,16 +25,16 @@ import {
 
 export const indexing: Readonly<Record<string, GoFunction>> = {
   index: {
-    parameters: [reflectValueType, reflectValueType],
+    parameters: [rawValueType, rawValueType],
     isVariadic: true,
     call: ([item, ...indexes]) => elementAt(item, indexes),
   },
   slice: {
-    parameters: [reflectValueType, reflectValueType],
+    parameters: [rawValueType, rawValueType],
     isVariadic: true,
     call: ([item, ...indexes]) => partOf(item, indexes),
   },
-  len: { parameters: [reflectValueType], call: ([item]) => BigInt(length(item)) },
+  len: { parameters: [rawValueType], call: ([item]) => BigInt(length(item)) },
 }
 
 function length(item: Value): number {

@@ -39,7 +39,8 @@ export function regexpFunctions(): Readonly<Record<string, GoFunction>> {
       parameters: [stringType, stringType, stringType],
       call: ([source, replacement, text], context) => {
         const pattern = replacements.get(source as string, context)
-        return replaceAll(pattern, text as string, { replacement: replacement as string, context })
+        const matches = matchesIn(text as string, pattern, context)
+        return withReplacements(text as string, matches, expansion(replacement as string))
       },
     },
   }
@@ -89,37 +90,28 @@ function compileReplacement(source: string): RE2JS {
 
 type Expansion = (matcher: Matcher) => string
 
-/** Replaces all matches like Go's ReplaceAllString, which ignores an empty match right after another match. */
-function replaceAll(
-  { size, compiled }: Compiled<RE2JS>,
-  text: string,
-  { replacement, context }: { readonly replacement: string; readonly context: CallContext },
-): string {
+/** Yields the matcher at each match. Unlike in JavaScript, an empty match right after another match does not count. */
+function* matchesIn(text: string, { size, compiled }: Compiled<RE2JS>, context: CallContext): Generator<Matcher> {
   const matcher = compiled.matcher(text)
-  const expand = expansion(replacement)
-  // Each search can read the whole rest of the text.
-  const findsMatch = (from: number): boolean => {
-    if (from > text.length) return false
-    context.spendOnMatch(workOf(size, text.length - from))
-    return matcher.find(from)
+  for (let previousEnd: number | undefined; ; previousEnd = matcher.end()) {
+    // Each search can read the whole rest of the text.
+    context.spendOnMatch(workOf(size, text.length - (previousEnd ?? 0)))
+    if (!matcher.find()) return
+    if (matcher.end() !== previousEnd) yield matcher
   }
+}
+
+function withReplacements(text: string, matches: Iterable<Matcher>, expand: Expansion): string {
   let result = ''
-  let replacedUntil: number | undefined
-  for (let from = 0; findsMatch(from); from = Math.max(matcher.end(), afterCharacter(text, from))) {
-    if (matcher.end() === replacedUntil) continue
-    result += text.slice(replacedUntil, matcher.start()) + expand(matcher)
-    replacedUntil = matcher.end()
+  let copied = 0
+  for (const match of matches) {
+    result += text.slice(copied, match.start()) + expand(match)
+    copied = match.end()
   }
-  return result + text.slice(replacedUntil)
+  return result + text.slice(copied)
 }
 
-function afterCharacter(text: string, index: number): number {
-  return index + ((text.codePointAt(index) ?? 0) > 0xffff ? 2 : 1)
-}
-
-/**
- * Expands `$1`, `$name`, `${name}` and `$$` in a replacement. As in Go, `$1x` refers to the group `1x`, not to group 1.
- */
+/** Expands `$1`, `$name`, `${name}` and `$$` in a replacement. As in Go, `$2_total` refers to a group `2_total`. */
 function expansion(template: string): Expansion {
   const parts: (string | { readonly group: string })[] = []
   const reference = /\$(?:\$|([\p{L}\p{Nd}_]+)|\{([\p{L}\p{Nd}_]+)\})/gu

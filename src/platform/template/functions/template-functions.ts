@@ -2,7 +2,7 @@
 
 import { sprint, sprintf, sprintln } from '../../../formats/go/format/printf.ts'
 import { isTrue, unwrapped } from '../../../formats/go/value/inspect-value.ts'
-import { anyType, type GoFunction, reflectValueType, stringType } from '../../../formats/go/value/value.ts'
+import { anyType, type GoFunction, rawValueType, stringType } from '../../../formats/go/value/value.ts'
 import { comparisons } from './comparison.ts'
 import { escaping } from './escaping.ts'
 import { indexing } from './indexing.ts'
@@ -18,7 +18,7 @@ const operands = { parameters: [anyType], isVariadic: true }
  * arguments.
  */
 const carriedOutByTheCaller: GoFunction = {
-  parameters: [reflectValueType, reflectValueType],
+  parameters: [rawValueType, rawValueType],
   isVariadic: true,
   call: () => undefined,
 }
@@ -27,7 +27,7 @@ const ownOfGo: Readonly<Record<string, GoFunction>> = {
   and: carriedOutByTheCaller,
   or: carriedOutByTheCaller,
   call: carriedOutByTheCaller,
-  not: { parameters: [reflectValueType], call: ([value]) => !isTrue(unwrapped(value)) },
+  not: { parameters: [rawValueType], call: ([value]) => !isTrue(unwrapped(value)) },
   print: { ...operands, call: (args) => sprint(args) },
   printf: {
     parameters: [stringType, anyType],

@@ -1,5 +1,4 @@
-// Alertmanager's template functions for strings and lists, and toJson. This file follows DefaultFuncs in
-// template/template.go.
+// Alertmanager's template functions for strings and lists, and toJson.
 
 import { sprint } from '../../../formats/go/format/printf.ts'
 import { stringSlice, typeName, unwrapped } from '../../../formats/go/value/inspect-value.ts'

@@ -1,4 +1,4 @@
-// Alertmanager's template functions for times. This file follows DefaultFuncs in template/template.go.
+// Alertmanager's template functions for times.
 
 import { parseNanoseconds } from '../../../formats/go/time/duration.ts'
 import { clampToInt64, durationValue } from '../../../formats/go/time/duration-type.ts'

@@ -3,7 +3,7 @@
 import type { GoFunction, Value } from '../../../formats/go/value/value.ts'
 import { Budget } from '../budget.ts'
 import { type Execution, execute, executeInParts, type WriteText } from '../execute.ts'
-import { routeLabelResolver } from '../route-labels.ts'
+import { lazyRouteLabels } from '../route-labels.ts'
 import type { ParsedText, TemplateSet } from '../template-set.ts'
 import { escapeTemplates } from './escape.ts'
 import { escaperFunctions } from './escapers/escapers.ts'
@@ -51,7 +51,7 @@ export class HtmlTemplates {
       return { ...this.parse(label), functions: this.#functions, data, ...limits, routeLabel }
     }
     // As in Alertmanager, the route labels that an HTML template uses are rendered as HTML templates too.
-    const routeLabel = routeLabelResolver(data, (label, resolve) => execute(executionOf(label, resolve)))
+    const routeLabel = lazyRouteLabels(data, (label, resolve) => execute(executionOf(label, resolve)))
     return executionOf(text, routeLabel)
   }
 }

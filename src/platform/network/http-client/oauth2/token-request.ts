@@ -81,8 +81,7 @@ function formRequest(
  * have their own name for it.
  */
 function addParameters(form: URLSearchParams, { endpointParams }: OAuth2Config): void {
-  const reserved = new Set(form.keys()).difference(new Set(['grant_type']))
-  const conflict = endpointParams.keys().find((name) => reserved.has(name))
+  const conflict = endpointParams.keys().find((name) => name !== 'grant_type' && form.has(name))
   if (conflict !== undefined) throw new Error(`oauth2: cannot overwrite parameter "${conflict}"`)
   for (const [name, value] of endpointParams) form.set(name, value)
 }

@@ -22,12 +22,13 @@ export function parseNoProxy(list: string): Bypass {
 type Rule = (hostname: string, port: string) => boolean
 
 function parseRule(entry: string): Rule {
+  if (entry === '*') return () => true
   const { host, port: onlyPort } = splitPort(entry)
   // A single IP address is a network with a prefix of full length.
   const block = parseCidr(entry) ?? parseCidr(`${host}/${isIP(host) === 6 ? 128 : 32}`)
   return (hostname, port) => {
     if (onlyPort !== '' && onlyPort !== port) return false
-    return block === undefined ? entry === '*' || isInDomain(hostname, host) : contains(block, hostname)
+    return block === undefined ? isInDomain(hostname, host) : contains(block, hostname)
   }
 }
 

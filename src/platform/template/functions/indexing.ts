@@ -1,4 +1,4 @@
-// The template functions index, slice and len. This file follows Go's text/template (funcs.go).
+// The template functions len, index and slice. As in Go, the items of a string are its bytes.
 
 import { bytesOf, textOf } from '../../../formats/go/text/go-string.ts'
 import {
@@ -8,103 +8,107 @@ import {
   lengthOf,
   textIn,
   typeName,
-  typeOf,
   unwrapped,
 } from '../../../formats/go/value/inspect-value.ts'
 import {
   elementOf,
   type GoFunction,
   GoMap,
-  isAssignable,
   rawValueType,
   Scalar,
   Slice,
-  stringType,
   type Value,
 } from '../../../formats/go/value/value.ts'
 
 export const indexing: Readonly<Record<string, GoFunction>> = {
-  index: {
+  len: { parameters: [rawValueType], call: ([value]) => BigInt(sizeOf(value)) },
+  index: withSubscripts('index', (container, keys) => keys.reduce(itemOf, container)),
+  slice: withSubscripts('slice', partOf),
+}
+
+function withSubscripts(name: string, select: (container: Value, subscripts: readonly Value[]) => Value): GoFunction {
+  return {
     parameters: [rawValueType, rawValueType],
     isVariadic: true,
-    call: ([item, ...indexes]) => elementAt(item, indexes),
-  },
-  slice: {
-    parameters: [rawValueType, rawValueType],
-    isVariadic: true,
-    call: ([item, ...indexes]) => partOf(item, indexes),
-  },
-  len: { parameters: [rawValueType], call: ([item]) => BigInt(length(item)) },
-}
-
-function length(item: Value): number {
-  if (item === undefined) throw new Error('reflect: call of reflect.Value.Type on zero Value')
-  const { value, isNil } = dereference(item)
-  if (isNil) throw new Error('len of nil pointer')
-  const count = lengthOf(value)
-  if (count === undefined) throw new Error(`len of type ${typeName(value)}`)
-  return count
-}
-
-function elementAt(item: Value, indexes: readonly Value[]): Value {
-  let at = unwrapped(item)
-  if (at === undefined) throw new Error('index of untyped nil')
-  for (const each of indexes) {
-    const index = unwrapped(each)
-    const { value, isNil } = dereference(at)
-    if (isNil) throw new Error('index of nil pointer')
-    at = elementIn(value, index)
+    call(values) {
+      const container = unwrapped(values[0])
+      if (container === undefined) throw new Error(`${name} of untyped nil`)
+      return select(container, values.slice(1))
+    },
   }
-  return at
 }
 
-function elementIn(container: Value, index: Value): Value {
-  const text = textIn(container)
-  if (text !== undefined) {
-    const bytes = bytesOf(text)
-    const at = position(index, bytes.length)
-    if (at === bytes.length) throw new Error('reflect: string index out of range')
-    return byteValue(bytes[at] as number)
+function sizeOf(given: Value): number {
+  const { value, isNil } = dereference(given)
+  const length = lengthOf(value)
+  if (length !== undefined) return length
+  if (value === undefined) throw new Error('reflect: call of reflect.Value.Type on zero Value')
+  throw new Error(isNil ? 'len of nil pointer' : `len of type ${typeName(value)}`)
+}
+
+/** A slice or a string, for which positions work alike. */
+interface Sequence {
+  readonly kind: 'slice' | 'string'
+  readonly length: number
+  item(index: number): Value
+  part(start?: number, end?: number): Value
+}
+
+function sequenceOf(value: Value, verb: 'index' | 'slice'): Sequence {
+  if (value instanceof Slice) {
+    const { type, items, isNil } = value
+    return {
+      kind: 'slice',
+      length: items.length,
+      item: (index) => elementOf(type, items[index]),
+      part: (start, end) => new Slice(type, items.slice(start, end), isNil),
+    }
   }
-  if (container instanceof Slice) {
-    const at = position(index, container.items.length)
-    if (at === container.items.length) throw new Error('reflect: slice index out of range')
-    return elementOf(container.type, container.items[at])
+  const text = textIn(value)
+  if (text === undefined) throw new Error(`can't ${verb} item of type ${typeName(value)}`)
+  const bytes = bytesOf(text)
+  const typed = (part: string): Value => (value instanceof Scalar ? new Scalar(value.type, part) : part)
+  return {
+    kind: 'string',
+    length: bytes.length,
+    item: (index) => byteValue(bytes[index] as number),
+    part: (start, end) => typed(textOf(bytes.subarray(start, end))),
   }
-  if (container instanceof GoMap) return container.get(keyOf(index))
-  throw new Error(`can't index item of type ${typeName(container)}`)
 }
 
-function keyOf(index: Value): string {
-  if (index === undefined) throw new Error('value is nil; should be of type string')
-  if (!isAssignable(typeOf(index), stringType)) {
-    throw new Error(`value has type ${typeName(index)}; should be string`)
+function itemOf(container: Value, key: Value): Value {
+  const { value, isNil } = dereference(container)
+  if (isNil) throw new Error('index of nil pointer')
+  if (value instanceof GoMap) return value.get(mapKey(unwrapped(key)))
+  const sequence = sequenceOf(value, 'index')
+  const index = positionIn(sequence, unwrapped(key))
+  if (index === sequence.length) throw new Error(`reflect: ${sequence.kind} index out of range`)
+  return sequence.item(index)
+}
+
+/** A third bound is the capacity of the result. It is only checked. */
+function partOf(container: Value, bounds: readonly Value[]): Value {
+  if (bounds.length > 3) throw new Error(`too many slice indexes: ${bounds.length}`)
+  const sequence = sequenceOf(container, 'slice')
+  if (sequence.kind === 'string' && bounds.length === 3) throw new Error('cannot 3-index slice a string')
+  const positions = bounds.map((bound) => positionIn(sequence, bound))
+  const descent = positions.findIndex((position, index) => position > (positions[index + 1] ?? position))
+  if (descent >= 0) throw new Error(`invalid slice index: ${positions[descent]} > ${positions[descent + 1]}`)
+  return sequence.part(positions[0], positions[1])
+}
+
+function mapKey(key: Value): string {
+  if (typeof key === 'string') return key
+  if (key === undefined) throw new Error('value is nil; should be of type string')
+  throw new Error(`value has type ${typeName(key)}; should be string`)
+}
+
+/** The end of the sequence is a position too. */
+function positionIn({ length }: Sequence, subscript: Value): number {
+  const position = integerIn(subscript)
+  if (position === undefined) {
+    throw new Error(`cannot index slice/array with ${subscript === undefined ? 'nil' : `type ${typeName(subscript)}`}`)
   }
-  return index as string
-}
-
-function position(index: Value, limit: number): number {
-  if (index === undefined) throw new Error('cannot index slice/array with nil')
-  const number = integerIn(index)
-  if (number === undefined) throw new Error(`cannot index slice/array with type ${typeName(index)}`)
-  if (number < 0n || number > BigInt(limit)) throw new Error(`index out of range: ${number}`)
-  return Number(number)
-}
-
-function partOf(whole: Value, indexes: readonly Value[]): Value {
-  const item = unwrapped(whole)
-  if (item === undefined) throw new Error('slice of untyped nil')
-  if (indexes.length > 3) throw new Error(`too many slice indexes: ${indexes.length}`)
-  const text = textIn(item)
-  if (text !== undefined && indexes.length === 3) throw new Error('cannot 3-index slice a string')
-  const bytes = text === undefined ? undefined : bytesOf(text)
-  const limit = bytes?.length ?? (item instanceof Slice ? item.items.length : undefined)
-  if (limit === undefined) throw new Error(`can't slice item of type ${typeName(item)}`)
-  // Unlike the function index, slice does not unwrap indexes that are interfaces.
-  const [start = 0, end = limit, capacity] = indexes.map((index) => position(index, limit))
-  if (start > end) throw new Error(`invalid slice index: ${start} > ${end}`)
-  if (capacity !== undefined && end > capacity) throw new Error(`invalid slice index: ${end} > ${capacity}`)
-  if (bytes === undefined) return new Slice((item as Slice).type, (item as Slice).items.slice(start, end))
-  const part = textOf(bytes.subarray(start, end))
-  return item instanceof Scalar ? new Scalar(item.type, part) : part
+  if (position < 0 || position > length) throw new Error(`index out of range: ${position}`)
+  return Number(position)
 }

@@ -7,7 +7,7 @@ import { int64Type, Scalar, uint64Type, type Value } from '../../../formats/go/v
 import { parseFloat64 } from './parse-float.ts'
 
 /** The units of a duration of at least a minute, in seconds. */
-const wholeUnits = { d: 86_400n, h: 3600n, m: 60n, s: 1n }
+const wholeUnits = Object.entries({ d: 86_400n, h: 3600n, m: 60n, s: 1n })
 
 /** The units of shorter durations. Each is a thousandth of the previous one. */
 const decimalUnits = ['s', 'ms', 'us', 'ns', 'ps', 'fs', 'as', 'zs', 'ys']
@@ -32,7 +32,7 @@ function inWholeUnits(seconds: number): string {
   // In Alertmanager on x86-64, a number that is too large for an int64 becomes the smallest one.
   let rest = BigInt(seconds < 2 ** 63 ? Math.trunc(seconds) : -(2 ** 63))
   const parts: string[] = []
-  for (const [unit, size] of Object.entries(wholeUnits)) {
+  for (const [unit, size] of wholeUnits) {
     if (parts.length > 0 || rest / size !== 0n) parts.push(`${rest / size}${unit}`)
     rest %= size
   }

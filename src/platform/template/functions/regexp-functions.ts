@@ -40,7 +40,7 @@ export function regexpFunctions(): Readonly<Record<string, GoFunction>> {
       call: ([source, replacement, text], context) => {
         const pattern = replacements.get(source as string, context)
         const matches = matchesIn(text as string, pattern, context)
-        return withReplacements(text as string, matches, expansion(replacement as string))
+        return withReplacements(text as string, matches, replacement as string)
       },
     },
   }
@@ -101,10 +101,13 @@ function* matchesIn(text: string, { size, compiled }: Compiled<RE2JS>, context: 
   }
 }
 
-function withReplacements(text: string, matches: Iterable<Matcher>, expand: Expansion): string {
+function withReplacements(text: string, matches: Iterable<Matcher>, replacement: string): string {
+  // Most calls find no match, so the replacement is only parsed at the first one.
+  let expand: Expansion | undefined
   let result = ''
   let copied = 0
   for (const match of matches) {
+    expand ??= expansion(replacement)
     result += text.slice(copied, match.start()) + expand(match)
     copied = match.end()
   }

@@ -6,7 +6,7 @@
 
 import { createHash } from 'node:crypto'
 import type { Instant } from '../../model/time/instant.ts'
-import type { WriteText } from '../../platform/template/execute.ts'
+import type { WriteText } from '../../platform/template/compile/rendering.ts'
 import { encodeAddressHeader, encodeAsWords, encodeHeaderText } from './encoded-word.ts'
 import { MailData } from './mail-data.ts'
 import { writeQuotedPrintable } from './quoted-printable.ts'

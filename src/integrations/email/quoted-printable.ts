@@ -1,7 +1,7 @@
 // Quoted-printable encoding (RFC 2045, 6.7), for texts that arrive in parts. nodemailer's encoder is not used, because
 // it would take a tenth of all the time that a mail costs.
 
-import type { WriteText } from '../../platform/template/execute.ts'
+import type { WriteText } from '../../platform/template/compile/rendering.ts'
 
 /** One less than RFC 2045 allows, so that a soft line break fits behind any line. */
 const maxLineLength = 75

@@ -1,7 +1,7 @@
 // Checks the syntax of a template without rendering it, when the configuration is loaded.
 
 import { templateFunctions } from './functions/template-functions.ts'
-import { parseTemplate } from './parse/parser.ts'
+import { parseTemplate } from './syntax/parse-template.ts'
 import { TemplateError } from './template-error.ts'
 
 /** The functions that are built into Go's templates. */

@@ -7,7 +7,7 @@ import { sprintf } from '../../formats/go/format/printf.ts'
 import { bytesOf, textOf } from '../../formats/go/text/go-string.ts'
 import { parseTime, TimeParseError } from '../../formats/go/time/parse-time.ts'
 import { templateDataFromJson } from './data-from-json.ts'
-import { parseTemplate } from './parse/parser.ts'
+import { parseTemplate } from './syntax/parse-template.ts'
 import { TemplateError } from './template-error.ts'
 import { TemplateSet } from './template-set.ts'
 
@@ -150,7 +150,7 @@ function onlyFails(kinds: readonly (new (...args: never[]) => Error)[], run: () 
   try {
     run()
   } catch (error) {
-    if (!kinds.some((kind) => error instanceof kind))
+    if (!kinds.some((kind) => error instanceof kind) || (error as Error).cause instanceof TypeError)
       throw new Error(`${JSON.stringify(input)}: ${error}`, { cause: error })
   }
 }

@@ -2,7 +2,7 @@
 
 import { kvType } from './data-types.ts'
 import { defaultTemplates } from './defaults/default-templates.ts'
-import type { CommandNode, Node, OperandNode, Tree } from './parse/nodes.ts'
+import type { Site, Tree } from './syntax/tree.ts'
 import { TemplateError } from './template-error.ts'
 import type { TemplateSet } from './template-set.ts'
 
@@ -25,9 +25,9 @@ export function namesRead(text: string, templates: TemplateSet): readonly NameRe
     const { tree, lookup } = templates.parseText(text)
     // The loop also visits the trees that it adds.
     for (const each of visited.add(tree)) {
-      const isDefault = defaultTemplates.some(({ text }) => text === each?.text)
-      for (const node of nodesIn(each?.root)) {
-        if (node.kind === 'template') visited.add(lookup(node.name))
+      const isDefault = defaultTemplates.some(({ text }) => text === each?.source)
+      for (const node of nodesIn(each?.body)) {
+        if (node.kind === 'include') visited.add(lookup(node.name))
         const [field = '', name = ''] = pathOf(node).slice(-2)
         if (!isDefault && maps.test(field) && name !== '' && !kvType.methods?.has(name))
           found.set(`${field}.${name}`, { field, name })
@@ -39,20 +39,20 @@ export function namesRead(text: string, templates: TemplateSet): readonly NameRe
   return [...found.values()]
 }
 
-type AnyNode = Node | OperandNode | CommandNode
-
-function* nodesIn(value: unknown): Generator<AnyNode> {
-  if (typeof value !== 'object' || value === null) return
-  if ('kind' in value) yield value as AnyNode // Only nodes have a kind.
-  for (const inner of Object.values(value)) yield* nodesIn(inner)
+/** Yields the nodes in the order of the text. Recursion could exhaust the stack for a deeply nested template. */
+function* nodesIn(body: unknown): Generator<Site> {
+  for (const pending = [body]; pending.length > 0; ) {
+    const value = pending.pop()
+    if (typeof value !== 'object' || value === null) continue
+    if ('kind' in value) yield value as Site // The caller ignores anything else that has a kind.
+    for (const inner of Object.values(value).reverse()) pending.push(inner)
+  }
 }
 
 /** Returns `['Labels', 'job']` for `.Labels.job` and for `index .Labels "job"`. */
-function pathOf(node: AnyNode | undefined): readonly string[] {
-  if (node?.kind === 'field' || node?.kind === 'variable') return node.identifiers
-  if (node?.kind === 'chain') return node.fields
-  const [called, map, key] = node?.kind === 'command' ? node.operands : []
-  return called?.kind === 'identifier' && called.name === 'index' && key?.kind === 'string'
-    ? [...pathOf(map), key.value]
-    : []
+function pathOf(node: Site | undefined): readonly string[] {
+  if (node?.kind === 'path') return node.names
+  if (node?.kind !== 'stage' || node.head.kind !== 'function' || node.head.name !== 'index') return []
+  const [map, key] = node.args
+  return key?.kind === 'constant' && typeof key.value === 'string' ? [...pathOf(map), key.value] : []
 }

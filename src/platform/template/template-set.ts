@@ -3,11 +3,12 @@
 
 import type { GoFunction, Value } from '../../formats/go/value/value.ts'
 import { Budget } from './budget.ts'
-import { type Execution, execute } from './execute.ts'
+import { type Environment, Rendering } from './compile/rendering.ts'
+import { templateCompiler } from './compile/template-compiler.ts'
 import { templateFunctions } from './functions/template-functions.ts'
-import { isEmptyList, type Tree } from './parse/nodes.ts'
-import { parseTemplate } from './parse/parser.ts'
 import { lazyRouteLabels } from './route-labels.ts'
+import { parseTemplate } from './syntax/parse-template.ts'
+import { isBlank, type Tree } from './syntax/tree.ts'
 
 /**
  * The maximum number of cached texts. A configuration has fewer texts, so the limit only matters if texts change all
@@ -29,6 +30,7 @@ export interface NamedText {
 
 export class TemplateSet {
   readonly #functions: ReadonlyMap<string, GoFunction>
+  readonly #compile: Environment['compile']
   /** The initial templates. They are parsed or copied when the first template is needed. */
   #given: readonly NamedText[] | TemplateSet
   readonly #sources: NamedText[]
@@ -43,6 +45,7 @@ export class TemplateSet {
     this.#given = given
     this.#sources = [...(given instanceof TemplateSet ? given.sources : given)]
     this.#functions = functions
+    this.#compile = given instanceof TemplateSet ? given.#compile : templateCompiler({ functions })
   }
 
   /** The functions that a template may call, by name. */
@@ -63,7 +66,7 @@ export class TemplateSet {
   /** Whether the template of this name has only white space. */
   isBlank(name: string): boolean {
     const tree = this.lookup(name)
-    return tree !== undefined && isEmptyList(tree.root)
+    return tree !== undefined && isBlank(tree)
   }
 
   /** Returns a template by its name. */
@@ -132,22 +135,22 @@ export class TemplateSet {
 
   #define(known: Map<string, Tree>, { name, text }: NamedText): void {
     for (const [defined, tree] of parseTemplate(name, text, (called) => this.#functions.has(called))) {
-      if (known.has(defined) && isEmptyList(tree.root)) continue
+      if (known.has(defined) && isBlank(tree)) continue
       known.set(defined, tree)
     }
     this.#texts.clear()
   }
 
-  #render(text: string, data: Value, environment: Pick<Execution, 'now' | 'budget' | 'routeLabel'>): string {
+  #render(text: string, data: Value, environment: Pick<Environment, 'now' | 'budget' | 'routeLabel'>): string {
     // Most texts contain no actions, and need no parser.
     if (!text.includes('{{')) return text
-    const parsed = this.parseText(text)
-    return execute({ ...parsed, functions: this.#functions, data, ...environment })
+    const { tree, lookup } = this.parseText(text)
+    return new Rendering(tree, { ...environment, lookup, compile: this.#compile }).render(data)
   }
 
   #inTextOrSet(own: ReadonlyMap<string, Tree>, name: string): Tree | undefined {
     const tree = own.get(name)
     const shared = this.#trees.get(name)
-    return tree === undefined || (shared !== undefined && isEmptyList(tree.root)) ? shared : tree
+    return tree === undefined || (shared !== undefined && isBlank(tree)) ? shared : tree
   }
 }

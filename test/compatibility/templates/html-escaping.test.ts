@@ -6,6 +6,7 @@ import { defaultTemplates } from '../../../src/platform/template/defaults/defaul
 import { HtmlTemplates } from '../../../src/platform/template/html/html-templates.ts'
 import { TemplateError } from '../../../src/platform/template/template-error.ts'
 import { TemplateSet } from '../../../src/platform/template/template-set.ts'
+import { expectedHtml } from './html-differences.ts'
 import recorded from './html-escaping.json' with { type: 'json' }
 import { escapingData, escapingTexts } from './html-escaping-cases.ts'
 
@@ -19,8 +20,8 @@ test('every text is recorded', () => {
 })
 
 describe('renders as amtool', () => {
-  test.each(recorded.cases)('$text', ({ text, ...expected }) => {
-    expect(rendered(text)).toEqual(expected)
+  test.each(recorded.cases)('$text', (each) => {
+    expect(rendered(each.text)).toEqual(expectedHtml(each))
   })
 })
 

@@ -9,6 +9,7 @@ import { type DataName, templateData } from './cases/data.ts'
 import { htmlCases } from './cases/html-cases.ts'
 import { sharedTemplate } from './cases/shared-template.ts'
 import { textCases } from './cases/text-cases.ts'
+import { expectedHtml } from './html-differences.ts'
 import recorded from './templates.json' with { type: 'json' }
 import recordedHtml from './templates-html.json' with { type: 'json' }
 
@@ -44,9 +45,7 @@ describe('rendered as HTML', () => {
   // The HTML mail has a design of its own.
   const cases = recordedHtml.cases.filter(({ text }) => !text.includes('email.default.html'))
   test.each(cases)('$data: $text', ({ text, data: name, output, error }) => {
-    expect(outcome(() => html.render(text, data[name as DataName], now))).toEqual(
-      error === undefined ? { output } : { error },
-    )
+    expect(outcome(() => html.render(text, data[name as DataName], now))).toEqual(expectedHtml({ text, output, error }))
   })
 })
 

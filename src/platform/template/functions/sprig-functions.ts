@@ -3,7 +3,7 @@
 
 import { integerIn, isTrue, typeName, unwrapped } from '../../../formats/go/value/inspect-value.ts'
 import { anyType, type GoFunction, int64Type, Scalar, type Value } from '../../../formats/go/value/value.ts'
-import { parseInteger } from '../parse/number-constant.ts'
+import { parseInteger } from '../syntax/constant-value.ts'
 
 export const sprigFunctions: Readonly<Record<string, GoFunction>> = {
   default: {

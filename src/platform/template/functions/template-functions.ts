@@ -14,7 +14,7 @@ import { timeFunctions } from './time-functions.ts'
 const operands = { parameters: [anyType], isVariadic: true }
 
 /**
- * A placeholder for `and`, `or` and `call`. call.ts implements them, because they need the parsed form of their
+ * A placeholder for `and`, `or` and `call`. calls.ts implements them, because they need the parsed form of their
  * arguments.
  */
 const carriedOutByTheCaller: GoFunction = {

@@ -1,8 +1,9 @@
-import { describe, expect, test } from 'vitest'
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: they are JavaScript's, in the templates
+
+import { expect, test } from 'vitest'
 import { Budget } from '../budget.ts'
 import { templateDataFromJson } from '../data-from-json.ts'
 import { TemplateSet } from '../template-set.ts'
-import { EscapeError, type EscapeErrorCode } from './context/escape-error.ts'
 import { HtmlTemplates } from './html-templates.ts'
 
 const data = templateDataFromJson(
@@ -52,39 +53,69 @@ test('route labels are HTML templates too', () => {
 
 test('texts without actions are documents', () => {
   expect(render('a < b<!-- c -->')).toBe('a &lt; b')
-  expect(() => render('<p')).toThrow('ends in a non-text context')
+  expect(() => render('<p')).toThrow('the HTML ends inside this tag')
 })
 
-describe('errors have the codes that Go documents', () => {
-  test.each<readonly [string, EscapeErrorCode]>([
-    ['<a href="{{ if true }}?{{ end }}{{ 1 }}">', 'ErrAmbigContext'],
-    ['<p a"b>', 'ErrBadHTML'],
-    ['{{ if true }}<p{{ end }}', 'ErrBranchEnd'],
-    ['<p', 'ErrEndContext'],
-    ['{{ template "x" }}', 'ErrNoSuchTemplate'],
-    ['{{ define "x" }}{{ if 1 }}{{ template "x" }}{{ end }}<p{{ end }}{{ template "x" }}', 'ErrOutputContext'],
-    ['<script>/[{{ 1 }}]/', 'ErrPartialCharset'],
-    ['<script>"\\{{ 1 }}"', 'ErrPartialEscape'],
-    ['{{ 1 | html | print }}', 'ErrPredefinedEscaper'],
-    ['<script>{{ if true }}a{{ end }} /{{ 1 }}/', 'ErrSlashAmbig'],
-    [`${'{{ range 3 }}'.repeat(40)}a${'{{ end }}'.repeat(40)}`, 'TooComplex'],
-  ])('%s', (text, code) => {
-    expect(codeOf(text)).toBe(code)
-  })
+test.each([
+  ['<td bgcolor={{ if 0 }}red{{ end }} align="{{ "a b" }}">', '<td bgcolor="" align="a b">'],
+  ['<td bgcolor={{ if 1 }}red{{ end }} align=center>', '<td bgcolor=red align=center>'],
+  ['<td bgcolor={{ if 0 }}red{{ end }} {{ if 1 }}align=center{{ end }}>', '<td bgcolor= "" align=center>'],
+  ['<td bgcolor={{ if 0 }}red{{ end }}>', '<td bgcolor=>'],
+  ['<td bgcolor = red align=center>', '<td bgcolor = red align=center>'],
+  ['<td {{ if 0 }}title{{ end }}="{{ "a b" }}">', '<td  ZgotmplZ="a b">'],
+])('a branch may leave out the value or the name of an attribute: %s', (text, expected) => {
+  expect(render(text)).toBe(expected)
 })
 
-test('errors include their position', () => {
-  expect(() =>
-    render('a\n{{ template "x" }}', '\n{{ define "x" }}\n  <a href="{{ if true }}?{{ end }}{{ 1 }}">{{ end }}'),
-  ).toThrow(expect.objectContaining({ template: 'own.tmpl', line: 3, column: 37 }))
+test.each([
+  ['<a href="{{ range 2 }}{{ "a&b" }}?{{ end }}">', '<a href="a&amp;b?a%26b?">'],
+  ['<a href="{{ template "q" }}"><a href="{{ template "q" }}{{ "&" }}">', '<a href="?"><a href="?%26">'],
+  ['<a {{ if 0 }}download{{ end }}href="{{ "javascript:x" }}">', '<a href="#ZgotmplZ">'],
+  ['<p style="a: url(?{{ 1 }}) url({{ "/b" }})">', '<p style="a: url(?1) url(/b)">'],
+  ['<script>a </b> {{ "c" }}</script>', '<script>a </b> "c"</script>'],
+  ['<title</title>{{ "<" }}', '<title</title>&lt;'],
+  ['<meta content={{ "a" | html }}>', '<meta content=a>'],
+  ['<a href="?{{ routeLabels "team" }}">', '<a href="?%26lt%3bfiring%26gt%3b">'],
+])('a value is escaped for the place that the output has reached: %s', (text, expected) => {
+  expect(render(text, '{{ define "q" }}?{{ end }}')).toBe(expected)
 })
 
-function codeOf(text: string): EscapeErrorCode | undefined {
-  try {
-    render(text)
-  } catch (error) {
-    if (error instanceof EscapeError) return error.code
-    throw error
-  }
-  return undefined
-}
+test('a failed rendering does not affect the next one', () => {
+  const html = new HtmlTemplates(new TemplateSet())
+  const text = '{{ "<" }}{{ if . }}<script>{{ end }}'
+  expect(() => html.render(text, true, 0)).toThrow('the HTML ends inside')
+  expect(html.render(text, false, 0)).toBe('&lt;')
+})
+
+test.each([
+  ['<b>a</b> <p id=1', '1:9', '<<p id=1>: the HTML ends inside this tag; close it with >'],
+  ['<a href="{{ 1 }}>b</a>', '1:0', '<<a href=">: the HTML ends inside an attribute of this tag; close it with "'],
+  ['a\n<!-- b', '2:0', '<<!-- b>: the HTML ends inside this comment; close it with -->'],
+  ['<style>p {}', '1:0', '<<style>p {}>: the HTML ends inside this element; close it with </style>'],
+  ['<script>"</script>', '1:0', 'the HTML ends inside a string, regular expression or comment of this script'],
+  ['<p\n  a"b>', '2:3', '<<p a"b>>: unexpected " in a tag; look for a missing >, = or quote before it'],
+  ['<p =a>', '1:3', 'an attribute has no name before its ='],
+  ['<a href=/?a=b>', '1:11', "an attribute's value with = must be in quotes"],
+  [`<p onclick="'\\{{ 1 }}'">`, '1:13', 'a backslash would escape what follows this text'],
+  ['<script>/[{{ 1 }}]/</script>', '1:13', 'a value cannot be inside the [ ]'],
+  ['<script>{{ range 2000 }}`${ {{ end }}', '1:25', 'nests more than 1000 braces'],
+  ['{{ 1 | html | print }}', '1:3', 'html must come last'],
+  ['<p id=a{{ 1 | html }}>', '1:10', 'html needs quotes'],
+  ['{{ template "x" }}', '1:12', 'template "x" not defined'],
+])('%j is rejected at %s', (text, position, reason) => {
+  expect(() => render(text)).toThrow(`template: :${position}: `)
+  expect(() => render(text)).toThrow(reason)
+})
+
+test('an unfinished tag is reported in the template that begins it', () => {
+  expect(() => render('a\n{{ template "x" }} b', '\n{{ define "x" }}\n  <a href="{{ 1 }}{{ end }}')).toThrow(
+    expect.objectContaining({ template: 'own.tmpl', line: 3, column: 2 }),
+  )
+})
+
+test('escaping counts towards the budget', () => {
+  const html = new HtmlTemplates(new TemplateSet())
+  const value = 'x'.repeat(100)
+  expect(html.render('{{ . }}', value, 0, Budget.ofWork(52))).toBe(value)
+  expect(() => html.render('{{ . }}', value, 0, Budget.ofWork(51))).toThrow('exceeded maximum number of steps')
+})

@@ -1,26 +1,26 @@
-// Escapes values in CSS. This file follows Go's html/template (css.go).
+// Escapes values in styles (https://www.w3.org/TR/css-syntax-3/#escaping).
 
-import { decodeCss } from '../context/decode-css.ts'
-import { type Content, unsafePlaceholder } from './content.ts'
+import type { Value } from '../../../../formats/go/value/value.ts'
+import { hexCode, rejected, textToEscape } from './escaper.ts'
 
-/** Escapes special characters in a CSS string with their hexadecimal codes. */
-export function escapeCss({ text }: Content): string {
-  return text.replace(/[\0\t\n\f\r"&'()+/:;<>{}\\]/g, (character, at: number) => {
-    if (character === '\\') return '\\\\'
-    // A space ends the escape if the next character could be read as a part of the escape.
-    const end = /^[^0-9a-fA-F\t\n\f\r ]/.test(text.slice(at + 1, at + 2)) ? '' : ' '
-    return `\\${character.charCodeAt(0).toString(16)}${end}`
+/** What could begin a string, a comment, a block, a function or a tag, or end the declaration. */
+const structure = /[\0"'()/;<>@[\\\]`{}]|--/
+/** Older browsers run code for these words. */
+const executable = /expression|mozbinding/i
+/** A code point has up to six digits, and is at most 10ffff. One space after it only marks its end. */
+const cssEscape = /\\(?:((?:10|0[\da-f])[\da-f]{4}|[\da-f]{1,5})(?:\r\n|[ \t\n\f\r])?|(.?))/gis
+
+/** Outside of strings, only words and quantities pass, such as `1px solid #ccc`. */
+export function asCssValue(value: Value): string {
+  const text = textToEscape(value).replace(cssEscape, (_, digits, character) => {
+    return character ?? String.fromCodePoint(Number.parseInt(digits, 16)).toWellFormed()
   })
+  return structure.test(text) || executable.test(text.replace(/\W/g, '')) ? rejected : text
 }
 
-/**
- * Returns values such as `10px`, `#fff` or `inherit`. Replaces values that could end the declaration or run code by a
- * placeholder.
- */
-export function filterCssValue({ text, type }: Content): string {
-  if (type === 'css') return text
-  const value = decodeCss(text)
-  if (/[\0"'()/;<>@[\\\]`{}]|--/.test(value)) return unsafePlaceholder
-  const names = value.replace(/\W/g, '').toLowerCase()
-  return /expression|mozbinding/.test(names) ? unsafePlaceholder : value
+/** In a string. A space ends an escape wherever the next character could be taken as a part of it. */
+export function inCssString(value: Value): string {
+  return textToEscape(value).replace(/[\0\t\n\f\r"&'()+/:;<>\\{}](?=([\da-f \t\n\f\r]|$)|)/gi, (character, follower) =>
+    character === '\\' ? '\\\\' : `\\${hexCode(character)}${follower === undefined ? '' : ' '}`,
+  )
 }

@@ -1,26 +1,30 @@
 import { describe, expect, test } from 'vitest'
-import type { Content, ContentType } from './content.ts'
-import { escapeCss, filterCssValue } from './css.ts'
-import { escapeJsRegexp, escapeJsString, escapeJsTemplateLiteral, nullWithReason, padJson } from './js.ts'
-import { dropComment, escapeAttribute, escapeRcdata, escapeText, escapeUnquoted, filterName } from './markup.ts'
-import { escapeUrl, filterSrcset, filterUrl, normalizeUrl } from './url.ts'
+import { complexType, Scalar } from '../../../../formats/go/value/value.ts'
+import { Budget } from '../../budget.ts'
+import { htmlType, urlType } from '../../functions/text-functions.ts'
+import { asCssValue, inCssString } from './css.ts'
+import type { Escaper } from './escaper.ts'
+import { asExpression, inRegexp, inScriptString, inTemplateLiteral } from './js.ts'
+import { asName, inElement, inQuotes, inTextOnly, withoutQuotes } from './markup.ts'
+import { inPath, inQuery, inSrcset, withSafeScheme } from './url.ts'
 
-/** A text, the expected result, and the type of the text if it is not 'plain'. */
-type Row = readonly [text: string, escaped: string, type?: ContentType]
+/** A text, the expected result, and as what the text is trusted. */
+type Row = readonly [text: string, escaped: string, trusted?: 'html' | 'url']
 
 const ascii = '\0\t\n\v\f\r !"#$%&\'()*+,-./0:;<=>?@A[\\]^_`a{|}~\u007f\u00a0\u2028\ufdd0\ufeff😀'
 
-function table(name: string, escaper: (content: Content) => string, rows: readonly Row[]): void {
+function table(name: string, escaper: Escaper, rows: readonly Row[]): void {
   describe(name, () => {
-    for (const [text, escaped, type = 'plain'] of rows) {
+    for (const [text, escaped, trusted] of rows) {
       test(JSON.stringify(text), () => {
-        expect(escaper({ text, type })).toBe(escaped)
+        const value = trusted ? new Scalar(trusted === 'html' ? htmlType : urlType, text) : text
+        expect(escaper(value, Budget.forData(0))).toBe(escaped)
       })
     }
   })
 }
 
-table('escapeText', escapeText, [
+table('inElement', inElement, [
   ['', ''],
   ['plain ä', 'plain ä'],
   ['<b title="x">O\'R & 1+1</b>', '&lt;b title=&#34;x&#34;&gt;O&#39;R &amp; 1&#43;1&lt;/b&gt;'],
@@ -29,21 +33,23 @@ table('escapeText', escapeText, [
   ['<b>', '&lt;b&gt;', 'url'],
 ])
 
-table('escapeAttribute', escapeAttribute, [
+table('inQuotes', inQuotes, [
   ['a "b" `c`', 'a &#34;b&#34; `c`'],
   ['<b>a</b> &lt; "b"', 'a &lt; &#34;b&#34;', 'html'],
   ['1 < 2', '1 &lt; 2', 'html'],
   ['a<!-- b -->c<script>d</script>e', 'ace', 'html'],
   ['<p title="a>b" x=\'c>d\' y=e>f', 'f', 'html'],
   ['<p title="a', '', 'html'],
+  ['a <b', 'a &lt;b', 'html'],
+  ['<script>"</script>a', 'a', 'html'],
 ])
 
-table('escapeRcdata', escapeRcdata, [
+table('inTextOnly', inTextOnly, [
   ['</title>&', '&lt;/title&gt;&amp;'],
   ['<b>&amp;', '&lt;b&gt;&amp;', 'html'],
 ])
 
-table('escapeUnquoted', escapeUnquoted, [
+table('withoutQuotes', withoutQuotes, [
   ['', 'ZgotmplZ'],
   ['', 'ZgotmplZ', 'html'],
   ['a b=c`d', 'a&#32;b&#61;c&#96;d'],
@@ -52,7 +58,7 @@ table('escapeUnquoted', escapeUnquoted, [
   ['<i>a b</i>&amp;', 'a&#32;b&amp;', 'html'],
 ])
 
-table('filterName', filterName, [
+table('asName', asName, [
   ['title', 'title'],
   ['TITLE', 'title'],
   ['', 'ZgotmplZ'],
@@ -61,10 +67,9 @@ table('filterName', filterName, [
   ['style', 'ZgotmplZ'],
   ['data-x', 'ZgotmplZ'],
   ['a b', 'ZgotmplZ'],
-  ['onclick="f()"', 'onclick="f()"', 'htmlAttr'],
 ])
 
-table('escapeCss', escapeCss, [
+table('inCssString', inCssString, [
   ['', ''],
   ['a(b)', 'a\\28 b\\29 '],
   ['a(g)x', 'a\\28g\\29x'],
@@ -77,7 +82,7 @@ table('escapeCss', escapeCss, [
   ],
 ])
 
-table('filterCssValue', filterCssValue, [
+table('asCssValue', asCssValue, [
   ['', ''],
   ['#fff', '#fff'],
   ['10px solid', '10px solid'],
@@ -93,26 +98,24 @@ table('filterCssValue', filterCssValue, [
   ['e\\78pression', 'ZgotmplZ'],
   ['-moz-binding', 'ZgotmplZ'],
   ['\\72 ed', 'red'],
-  ['a(b);', 'a(b);', 'css'],
 ])
 
-table('escapeJsString', escapeJsString, [
+table('inScriptString', inScriptString, [
   ['', ''],
   ['</script>', '\\u003c\\/script\\u003e'],
   ['a\\b', 'a\\\\b'],
-  ['a\\u0027', 'a\\u0027', 'jsStr'],
   [
     ascii,
     '\\u0000\\t\\n\\u000b\\f\\r !\\u0022#$%\\u0026\\u0027()*\\u002b,-.\\/0:;\\u003c=\\u003e?@A[\\\\]^_\\u0060a{|}~\u007f\u00a0\\u2028\ufdd0\ufeff😀',
   ],
 ])
 
-table('escapeJsTemplateLiteral', escapeJsTemplateLiteral, [
+table('inTemplateLiteral', inTemplateLiteral, [
   // biome-ignore lint/suspicious/noTemplateCurlyInString: the placeholder is the text to escape
   ['${a}`', '\\u0024\\u007ba\\u007d\\u0060'],
 ])
 
-table('escapeJsRegexp', escapeJsRegexp, [
+table('inRegexp', inRegexp, [
   ['', '(?:)'],
   ['a.b*/c', 'a\\.b\\*\\/c'],
   [
@@ -121,10 +124,11 @@ table('escapeJsRegexp', escapeJsRegexp, [
   ],
 ])
 
-table('filterUrl', filterUrl, [
+table('withSafeScheme', withSafeScheme, [
   ['/x', '/x'],
   ['', ''],
   ['HTTP://x', 'HTTP://x'],
+  ['httpſ:x', 'httpſ:x'],
   ['mailto:x', 'mailto:x'],
   ['javascript:x', '#ZgotmplZ'],
   [' javascript:x', '#ZgotmplZ'],
@@ -133,7 +137,7 @@ table('filterUrl', filterUrl, [
   ['javascript:x', 'javascript:x', 'url'],
 ])
 
-table('normalizeUrl', normalizeUrl, [
+table('inPath', inPath, [
   ['http://h/a b?c=d&e=f#g', 'http://h/a%20b?c=d&e=f#g'],
   ['%41%zz%4', '%41%25zz%254'],
   ["ü'()", '%c3%bc%27%28%29'],
@@ -144,36 +148,23 @@ table('normalizeUrl', normalizeUrl, [
   ],
 ])
 
-table('escapeUrl', escapeUrl, [
+table('inQuery', inQuery, [
   ['a b+c&d=e/%41', 'a%20b%2bc%26d%3de%2f%2541'],
   ['a=b&c d', 'a=b&c%20d', 'url'],
 ])
 
-table('filterSrcset', filterSrcset, [
+table('inSrcset', inSrcset, [
   ['a.png 1x, b c.png 2x', 'a.png 1x,#ZgotmplZ'],
   [' a.png   640w ,javascript:x', ' a.png   640w ,#ZgotmplZ'],
   ['ü.png', '%c3%bc.png'],
   ['a,b c', 'a%2cb%20c', 'url'],
-  ['a(', 'a(', 'srcset'],
 ])
 
-test('values in comments are dropped', () => {
-  expect(dropComment()).toBe('')
-})
-
-describe('padJson', () => {
-  test.each([
-    ['1', ' 1 '],
-    ['"a"', '"a"'],
-    ['null', ' null '],
-    ['[1]', '[1]'],
-    ['', ' null '],
-    ['"\u2028"', '"\\u2028"'],
-  ])('%j', (json, padded) => {
-    expect(padJson(json)).toBe(padded)
-  })
-})
-
-test('a reason cannot end its comment', () => {
-  expect(nullWithReason('a */ </SCRIPT> <!-- b')).toBe(' /* a * / \\x3C/script> \\x3C!-- b */null ')
+test.each([
+  [1n, ' 1 '],
+  ['a\u2028</script>', '"a\\u2028\\u003c/script\\u003e"'],
+  [undefined, ' null '],
+  [new Scalar(complexType, { real: 0, imaginary: 1 }), ' /* json: unsupported type: complex128 */null '],
+])('asExpression: $1', (value, expected) => {
+  expect(asExpression(value, Budget.forData(0))).toBe(expected)
 })

@@ -1,57 +1,51 @@
-// Escapes values in JavaScript, both inside and outside of literals.
-// This file follows Go's html/template (js.go).
+// Escapes values in scripts. Characters that mean something in HTML are escaped too, so no value can end the element.
 
-import type { Content } from './content.ts'
+import { GoTime } from '../../../../formats/go/time/go-time.ts'
+import { dereference } from '../../../../formats/go/value/inspect-value.ts'
+import type { Value } from '../../../../formats/go/value/value.ts'
+import { BudgetError } from '../../budget.ts'
+import { jsonText } from '../../functions/json-text.ts'
+import { type Escaper, hexCode, textToEscape } from './escaper.ts'
 
-const short: Readonly<Record<string, string>> = {
-  '\t': '\\t',
-  '\n': '\\n',
-  '\f': '\\f',
-  '\r': '\\r',
-  '/': '\\/',
-  '\\': '\\\\',
+const shortEscapes: Readonly<Record<string, string>> = { '\t': '\\t', '\n': '\\n', '\f': '\\f', '\r': '\\r' }
+
+/** As an expression, a value is JSON. One with a method `String`, such as labels, is that string, except a time. */
+export const asExpression: Escaper = (value, budget) => {
+  const target = dereference(value).value
+  const isText = typeof target === 'object' && target.type.methods.has('String') && !(target instanceof GoTime)
+  try {
+    const json = jsonText(isText ? textToEscape(value) : value, (work) => budget.spend(work))
+    // The spaces keep a number or a word apart from its neighbours, as in `x-{{ -1 }}`.
+    return /^["[{]/.test(json) ? json : ` ${json} `
+  } catch (error) {
+    if (error instanceof BudgetError || error instanceof RangeError) throw error
+    // The message names a type or a limit, and has no text of the value.
+    return ` /* ${(error as Error).message} */null `
+  }
 }
 
-/** Escapes a text inside a string in single or double quotes. */
-export function escapeJsString({ text, type }: Content): string {
-  // A trusted string already contains escapes, so its backslashes do not change.
-  if (type === 'jsStr') return text.replace(/[\0-\x1f"&'`+/<>\u2028\u2029]/g, escaped)
-  return text.replace(/[\0-\x1f"&'`+/<>\\\u2028\u2029]/g, escaped)
+/** In single or double quotes. */
+export function inScriptString(value: Value): string {
+  return escaped(value, /[\\/]/g).replace(/`/g, codeEscape)
 }
 
-/** Escapes a text inside a template literal. */
-export function escapeJsTemplateLiteral({ text }: Content): string {
-  return text.replace(/[\0-\x1f"&'`+/<>\\${}\u2028\u2029]/g, escaped)
+/** In back quotes. */
+export function inTemplateLiteral(value: Value): string {
+  return inScriptString(value).replace(/[{$}]/g, codeEscape)
 }
 
-/** Escapes a text inside a regular expression, which then matches the text literally. */
-export function escapeJsRegexp({ text }: Content): string {
-  // Without this replacement, the expression could become `//`, which starts a comment.
-  if (text === '') return '(?:)'
-  return text.replace(/[\0-\x1f"&'+<>\u2028\u2029]|[$()*\-./?[\\\]^{|}]/g, (character) => {
-    return /[$()*\-./?[\\\]^{|}]/.test(character) ? `\\${character}` : escaped(character)
-  })
+/** In a regular expression, where the value matches itself. If it stayed empty, `//` would begin a comment. */
+export function inRegexp(value: Value): string {
+  return escaped(value, /[-\\/$()*.?[\]^{|}]/g) || '(?:)'
 }
 
-/** Adds spaces around JSON where necessary, to separate it from adjacent words and numbers. */
-export function padJson(json: string): string {
-  if (json === '') return ' null '
-  const script = json.replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')
-  return /^[$\w]|[$\w]$/.test(script) ? ` ${script} ` : script
+/** @param punctuation the characters that only need a backslash */
+function escaped(value: Value, punctuation: RegExp): string {
+  return textToEscape(value)
+    .replace(punctuation, '\\$&')
+    .replace(/[\0-\x1f"&'+<>\u2028\u2029]/g, codeEscape)
 }
 
-/**
- * Returns the replacement for a value that JSON cannot represent: null, after a comment with the reason. The reason is
- * escaped.
- */
-export function nullWithReason(reason: string): string {
-  const shown = reason
-    .replace(/<(\/?)script/giu, '\\x3C$1script')
-    .replaceAll('*/', '* /')
-    .replaceAll('<!--', '\\x3C!--')
-  return ` /* ${shown} */null `
-}
-
-function escaped(character: string): string {
-  return short[character] ?? `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
+function codeEscape(character: string): string {
+  return shortEscapes[character] ?? `\\u${hexCode(character).padStart(4, '0')}`
 }

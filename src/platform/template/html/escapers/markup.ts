@@ -1,73 +1,56 @@
-// Escapes values in HTML itself: in text, titles, attribute names and attribute values. This file follows Go's
-// html/template (html.go).
+// Escapes values in HTML itself: in text, and in the names and values of attributes.
 
-import { attributeContent } from '../context/attribute-content.ts'
-import { type Content, unsafePlaceholder } from './content.ts'
-import { stripTags } from './strip-tags.ts'
+import type { Value } from '../../../../formats/go/value/value.ts'
+import { toLower } from '../../functions/letter-case.ts'
+import { htmlType } from '../../functions/text-functions.ts'
+import { attributeContent } from '../attribute-content.ts'
+import { stripTags } from '../scan-html.ts'
+import { hexCode, isTrustedAs, rejected, textToEscape } from './escaper.ts'
 
-const references: Readonly<Record<string, string>> = {
-  '\0': '\ufffd',
-  '"': '&#34;',
-  '&': '&amp;',
-  "'": '&#39;',
-  '+': '&#43;',
-  '<': '&lt;',
-  '>': '&gt;',
+const special = /[\0"&'+<>]/g
+/** Without quotes, more characters can end a value. Unicode's noncharacters and specials are escaped too. */
+const specialWithoutQuotes = /["&'+<>\t-\r =`\ufdd0-\ufdef\ufff0-\uffff]/g
+const namedReferences: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '\0': '\ufffd' }
+
+/** Between elements, where trusted HTML is written as it is. */
+export function inElement(value: Value): string {
+  return isTrustedAs(htmlType, value) ? textToEscape(value) : withReferences(textToEscape(value), special, value)
 }
 
-/** Escapes a text between tags. */
-export function escapeText({ text, type }: Content): string {
-  return type === 'html' ? text : escapeMarkup(text)
+/** In <title> and <textarea>, which cannot contain elements. */
+export function inTextOnly(value: Value): string {
+  return withReferences(textToEscape(value), special, value)
 }
 
-/** Escapes the value of a quoted attribute. Removes the tags of trusted HTML. */
-export function escapeAttribute({ text, type }: Content): string {
-  return type === 'html' ? keepReferences(stripTags(text)) : escapeMarkup(text)
+/** In `title="…"`. */
+export function inQuotes(value: Value): string {
+  return withReferences(withoutTags(value), special, value)
 }
 
-/** Escapes the text of a <title> or <textarea>. There, browsers decode character references but ignore tags. */
-export function escapeRcdata({ text, type }: Content): string {
-  return type === 'html' ? keepReferences(text) : escapeMarkup(text)
+/** In `title=…`. An empty value is rejected, because the next attribute would take its place. */
+export function withoutQuotes(value: Value): string {
+  if (textToEscape(value) === '') return rejected
+  return withReferences(withoutTags(value).toWellFormed().replaceAll('\0', '\ufffd'), specialWithoutQuotes, value)
 }
 
-/** Escapes the value of an unquoted attribute. */
-export function escapeUnquoted({ text, type }: Content): string {
-  // If the value were empty, the browser would use the next attribute's name as the value.
-  if (text === '') return unsafePlaceholder
-  if (type === 'html')
-    return stripTags(text).replace(/[\0\t-\r "'+<=>`\ufdd0-\ufdef\ufff0-\uffff\udc80-\udcff]/gu, unquoted)
-  return text.replace(/[\0\t-\r "&'+<=>`\ufdd0-\ufdef\ufff0-\uffff\udc80-\udcff]/gu, unquoted)
+/** As the name of an attribute. The scanner does not see it, so it must be a name whose value is plain text. */
+export function asName(value: Value): string {
+  const name = toLower(textToEscape(value))
+  return /^[a-z\d]+$/.test(name) && attributeContent(name) === 'plain' ? name : rejected
 }
 
-/** Returns the name of a harmless attribute, or a trusted `name="value"`. Replaces all other texts by a placeholder. */
-export function filterName({ text, type }: Content): string {
-  if (type === 'htmlAttr') return text
-  const name = text.replaceAll('\u0130', 'i').toLowerCase()
-  return /^[a-z0-9]+$/.test(name) && attributeContent(name) === 'plain' ? name : unsafePlaceholder
+function withoutTags(value: Value): string {
+  return isTrustedAs(htmlType, value) ? stripTags(textToEscape(value)) : textToEscape(value)
 }
 
-/** Removes a value inside a comment. */
-export function dropComment(): string {
-  return ''
-}
-
-/**
- * Escapes one character of an unquoted attribute's value. Invalid UTF-8 and noncharacters such as U+FDD0 are escaped
- * too, because some browsers do not accept them there.
- */
-function unquoted(character: string): string {
-  const code = character.charCodeAt(0)
-  if (code === 0 || (code >= 0xdc80 && code <= 0xdcff)) return '&#xfffd;'
-  if (code >= 0xfdd0) return `&#x${code.toString(16)};`
-  return references[character] ?? `&#${code};`
-}
-
-function escapeMarkup(text: string): string {
-  // Most texts need no escaping, and a test is much faster than a replacement with a function.
-  if (!/[\0"&'+<>]/.test(text)) return text
-  return text.replace(/[\0"&'+<>]/g, (character) => references[character] as string)
-}
-
-function keepReferences(text: string): string {
-  return text.replace(/[\0"'+<>]/g, (character) => references[character] as string)
+/** If the text comes from trusted HTML, its references are kept: `&amp;` does not become `&amp;amp;`. */
+function withReferences(text: string, characters: RegExp, origin: Value): string {
+  // Most labels have nothing to escape, and searching is faster than replacing.
+  if (text.search(characters) < 0) return text
+  return text.replace(characters, (character) => {
+    if (character === '&' && isTrustedAs(htmlType, origin)) return character
+    return (
+      namedReferences[character] ?? (character > '~' ? `&#x${hexCode(character)};` : `&#${character.charCodeAt(0)};`)
+    )
+  })
 }

@@ -1,47 +1,42 @@
-// Escapes values in URLs and in srcset attributes. This file follows Go's html/template (url.go).
+// Escapes values in URLs (RFC 3986).
 
-import { bytesOf } from '../../../../formats/go/text/go-string.ts'
-import { type Content, unsafePlaceholder } from './content.ts'
+import { escapedByte } from '../../../../formats/go/text/go-string.ts'
+import type { Value } from '../../../../formats/go/value/value.ts'
+import { urlType } from '../../functions/text-functions.ts'
+import { hexCode, isTrustedAs, rejected, textToEscape } from './escaper.ts'
 
-/** Returns a URL, or a placeholder if the URL's scheme could run code. */
-export function filterUrl({ text, type }: Content): string {
-  return type === 'url' || isSafeUrl(text) ? text : `#${unsafePlaceholder}`
+/** Whatever precedes a colon without a slash may be a scheme, such as `javascript`. */
+const unsafeScheme = /^(?!(?:https?|mailto):)[^:/]*:/iu
+
+/** At the start of a URL, where the value could choose the scheme. */
+export function withSafeScheme(value: Value): string {
+  const url = textToEscape(value)
+  return unsafeScheme.test(url) && !isTrustedAs(urlType, value) ? `#${rejected}` : url
 }
 
-/** Encodes all special characters, for a query or a fragment. Trusted URL parts are only normalized. */
-export function escapeUrl(content: Content): string {
-  return content.type === 'url' ? normalizeUrl(content) : content.text.replace(/[^-._~A-Za-z0-9]/gu, percentEncoded)
+/** Before the query. Keeps the URL's delimiters and escapes, but not `'`, `(` and `)`, which can end it in CSS. */
+export function inPath(value: Value): string {
+  return textToEscape(value).replace(/[^-\w.~!#$%&*+,/:;=?@[\]]|%(?![\da-fA-F]{2})/gu, percentEncoded)
 }
 
-/** Encodes only characters that are not allowed in URLs. `&` and `+` still need escaping for HTML. */
-export function normalizeUrl({ text }: Content): string {
-  return text.replace(/[^-._~A-Za-z0-9!#$&*+,/:;=?@[\]%]|%(?![0-9a-fA-F]{2})/gu, percentEncoded)
+/** In the query or the fragment, where only a trusted URL can add parameters. */
+export function inQuery(value: Value): string {
+  if (isTrustedAs(urlType, value)) return inPath(value)
+  const text = textToEscape(value)
+  // Most labels are plain words, and testing is faster than replacing.
+  return /^[-\w.~]*$/.test(text) ? text : text.replace(/[^-\w.~]/gu, percentEncoded)
 }
 
-/**
- * Filters the value of a srcset, which has URLs with widths, separated by commas. Unsafe images become placeholders.
- */
-export function filterSrcset(content: Content): string {
-  if (content.type === 'srcset') return content.text
-  if (content.type === 'url') return normalizeUrl(content).replaceAll(',', '%2c')
-  return content.text.split(',').map(filterImage).join(',')
-}
-
-/** Filters one image of a srcset, such as `a.png 100w`. */
-function filterImage(image: string): string {
-  const [, before, url, width] = /^([\t\n\f\r ]*)([^\t\n\f\r ]*)([\s\S]*)$/.exec(image) as unknown as string[]
-  const isSafe = isSafeUrl(url as string) && /^[\t\n\f\r A-Za-z0-9]*$/.test(width as string)
-  return isSafe ? `${before}${normalizeUrl({ text: url as string, type: 'plain' })}${width}` : `#${unsafePlaceholder}`
-}
-
-/** Tests whether a URL is relative, or has a scheme that cannot run code. */
-function isSafeUrl(url: string): boolean {
-  const scheme = /^[^:]*(?=:)/.exec(url)?.[0]
-  return scheme === undefined || scheme.includes('/') || /^(?:https?|mailto)$/iu.test(scheme)
+/** In a list of images with their sizes, such as `small.png 1x, large.png 2x`. A trusted URL is a single image. */
+export function inSrcset(value: Value): string {
+  if (isTrustedAs(urlType, value)) return inPath(value).replaceAll(',', percentEncoded)
+  return textToEscape(value).replace(/([ \t\n\f\r]*)([^ \t\n\f\r,]*)([^,]*)/g, (_, space, url, size) =>
+    unsafeScheme.test(url) || /[^ \t\n\f\ra-z\d]/i.test(size) ? `#${rejected}` : space + inPath(url) + size,
+  )
 }
 
 function percentEncoded(character: string): string {
-  let encoded = ''
-  for (const byte of bytesOf(character)) encoded += `%${byte.toString(16).padStart(2, '0')}`
-  return encoded
+  if (character < '\x80') return `%${hexCode(character).padStart(2, '0')}`
+  const byte = escapedByte(character)
+  return byte === undefined ? encodeURIComponent(character.toWellFormed()).toLowerCase() : `%${byte.toString(16)}`
 }

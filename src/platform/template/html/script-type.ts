@@ -1,5 +1,4 @@
-// The types of <script> elements that contain JavaScript or JSON. This file follows Go's html/template (js.go
-// isJSType).
+// The types of <script> elements that contain JavaScript or JSON. The table is that of Go's html/template.
 
 /**
  * Tests whether a <script> of this type contains JavaScript or JSON. Elements with other types contain data for the

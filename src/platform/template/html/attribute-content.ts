@@ -1,5 +1,4 @@
-// Determines the type of an attribute's value from the attribute's name. This file follows Go's html/template
-// (attr.go).
+// Determines the type of an attribute's value from the attribute's name. The table is that of Go's html/template.
 
 /**
  * The type of an attribute's value. An 'unsafe' value can change how the browser interprets the document or sends a

@@ -1,0 +1,186 @@
+// The syntax of HTML, CSS and JavaScript, as far as escaping depends on it.
+//
+// Of a mode's rules, the one that matches earliest in the text applies, and of those the first in the table. Text that
+// no rule matches is copied. Patterns ignore case, and must not have capturing groups.
+
+import { attributeContent } from './attribute-content.ts'
+import { rejected } from './escapers/escaper.ts'
+import { inText, type Mode, type ScanState } from './scan-state.ts'
+
+/** The next mode, or the fields of the state that change, or why the text is invalid. */
+export type Effect = Mode | Partial<ScanState> | { readonly mistake: string }
+
+export type Rule = readonly [
+  modes: Mode | readonly Mode[],
+  pattern: RegExp,
+  effect: Effect | ((match: string, state: ScanState) => Effect),
+  /** What is written instead of the match. */
+  output?: string | ((match: string, next: ScanState) => string),
+]
+
+const stay: Effect = {}
+
+/** The elements with rules of their own, and the mode of their content. */
+const specialElements: ReadonlyMap<string, Mode> = new Map([
+  ['script', 'js'],
+  ['style', 'css'],
+  ['title', 'text only'],
+  ['textarea', 'text only'],
+  ['meta', 'text'],
+])
+
+const endTag = /<\/[a-z]+(?=[ \t\n\f/>])/
+const spaces = /[ \t\n\f\r]+/
+const attributeName = /[^ \t\n\f\r=>"'<]+/
+const nextAttribute = `(?=${attributeName.source}[ \\t\\n\\f\\r]*=)`
+const inTag: readonly Mode[] = ['tag', 'name', 'name and space']
+const beforeValue: readonly Mode[] = ['equals', 'equals and space']
+
+const markupRules: readonly Rule[] = [
+  ['text', /<\/?[a-z](?:[:-]?[a-z\d])*/, startTag],
+  ['text', /<!--/, 'comment', ''],
+  ['text only', endTag, endElement, (tag, { mode }) => (mode === 'tag' ? tag : tag.replace('<', '&lt;'))],
+  [['text', 'text only'], /<(?!!doctype)/, stay, '&lt;'],
+  ['comment', /.*?-->/, 'text', ''],
+  ['comment', /.+/, stay, ''],
+
+  [inTag, />/, startContent],
+  [['tag', 'name and space'], attributeName, startAttribute],
+  ['name', spaces, 'name and space'],
+  [['name', 'name and space'], /=/, 'equals'],
+  // In `{{ if … }}bgcolor{{ end }}="…"`, the name may be missing. A browser would then ignore the quotes.
+  ['tag', /^[ \t\n\f\r]*=/, { mode: 'equals', valueMode: 'plain' }, ` ${rejected}=`],
+  ['tag', /=/, { mistake: 'an attribute has no name before its =' }],
+  // Alertmanager accepts `<title</title>`.
+  [inTag, endTag, (tag, state) => (endElement(tag, state) === stay ? strayInTag('<') : { mode: 'tag', element: '' })],
+  [inTag, /["'<]/, strayInTag],
+
+  // If `bgcolor={{ if … }}red{{ end }} align="…"` has no colour, a browser would take the next attribute as the value.
+  ['equals', new RegExp(`(?=${spaces.source}${nextAttribute})`), 'tag', '""'],
+  ['equals and space', new RegExp(nextAttribute), 'tag', '"" '],
+  [beforeValue, spaces, 'equals and space'],
+  [beforeValue, /["']?/, (quote, { valueMode }) => ({ mode: valueMode, quote })],
+
+  ['meta', /url[ \t\n\f\r]*=/, 'meta url'],
+  ['meta url', /;/, 'meta'],
+  ['url', /[?#]/, { url: 'query' }],
+  ['url', /[^ \t\n\f\r?#]+/, extendUrl],
+]
+
+function strayInTag(sign: string): Effect {
+  return { mistake: `unexpected ${sign} in a tag; look for a missing >, = or quote before it` }
+}
+
+function startTag(tag: string): Effect {
+  const name = tag.slice(1).toLowerCase()
+  return { mode: 'tag', element: specialElements.has(name) ? name : '' }
+}
+
+function startAttribute(written: string, { element }: ScanState): Effect {
+  const name = written.toLowerCase()
+  if (element === 'script' && name === 'type') return { mode: 'name', valueMode: 'script type' }
+  if (element === 'meta' && name === 'content') return { mode: 'name', valueMode: 'meta' }
+  const content = attributeContent(name)
+  return { mode: 'name', valueMode: content === 'html' || content === 'unsafe' ? 'plain' : content }
+}
+
+function startContent(_: string, { element }: ScanState): Effect {
+  const mode = specialElements.get(element) ?? 'text'
+  return mode === 'text' ? inText : { ...inText, mode, element }
+}
+
+function endElement(tag: string, { element, quote }: ScanState): Effect {
+  return quote === undefined && tag.toLowerCase() === `</${element}` ? { ...inText, mode: 'tag' } : stay
+}
+
+function extendUrl(_: string, { url }: ScanState): Effect {
+  return url === 'empty' ? { url: 'path' } : stay
+}
+
+const danglingBackslash: Effect = { mistake: 'a backslash would escape what follows this text; double or remove it' }
+
+/** Any string in CSS may be used as a URL. */
+const inCssLiteral: readonly Mode[] = ['css string', 'css url']
+
+const cssRules: readonly Rule[] = [
+  [['css', ...inCssLiteral], endTag, endElement],
+  ['css', /["']/, (closer) => ({ mode: 'css string', closer })],
+  ['css', /(?<![-\w\x80-\uffff])url[ \t\n\f\r]*\([ \t\n\f\r]*["']?/, startCssUrl],
+  [inCssLiteral, /["') \t\n\f\r]/, endCssLiteral],
+  [inCssLiteral, /\\$/, danglingBackslash],
+  [inCssLiteral, /\\?[?#]/, { url: 'query' }],
+  [inCssLiteral, /[\w/+]+|\\[^<]|./, extendUrl],
+
+  ['css', /\/\*/, 'css /*', ''],
+  ['css /*', /.*?(?:\*\/|(?=<\/style[ \t\n\f/>]))/, 'css', ' '],
+  ['css /*', /.+/, stay, ' '],
+  ['css', /\/\//, 'css //', ''],
+  ['css //', /.*?(?=[\n\f\r]|<\/style[ \t\n\f/>])/, 'css', ''],
+  ['css //', /.+/, stay, ''],
+]
+
+function startCssUrl(start: string): Effect {
+  return { mode: 'css url', closer: /["']/.exec(start)?.[0] ?? ')' }
+}
+
+/** A URL without quotes also ends at a space. */
+function endCssLiteral(character: string, state: ScanState): Effect {
+  const isSpace = spaces.test(character)
+  if (state.closer === (isSpace ? ')' : character)) return { mode: 'css', closer: '', url: 'empty' }
+  return isSpace ? stay : extendUrl(character, state)
+}
+
+/** An operand can follow these words, as in `return /a/`. Any other word is an operand itself. */
+const operatorWords = /^(?:break|case|continue|delete|do|else|finally|in|instanceof|return|throw|try|typeof|void)$/
+const maxBraces = 1000
+const afterOperand: Effect = { mode: 'js', closer: '', followsOperand: true }
+const inScriptLiteral: readonly Mode[] = ['js string', 'js template', 'js regexp', 'js class']
+
+const scriptRules: readonly Rule[] = [
+  ['js', /\/\*/, 'js /*', ''],
+  ['js /*', /.*?\*\//, 'js', commentAsSpace],
+  ['js /*', /.+/, stay, commentAsSpace],
+  ['js', /\/\/|<!--|-->|#!/, 'js //', ''],
+  ['js //', /[\n\r\u2028\u2029]/, 'js'],
+  ['js //', /[^\n\r\u2028\u2029]+/, stay, ''],
+
+  ['js', /<\/script(?=[ \t\n\f/>])/, endElement],
+  ['js', /["']/, (closer) => ({ mode: 'js string', closer })],
+  ['js', /`/, 'js template'],
+  ['js', /\//, (_, { followsOperand }) => (followsOperand ? { followsOperand: false } : 'js regexp')],
+  ['js', /\{/, openBrace],
+  ['js', /\}/, closeBrace],
+  ['js', /\+\+|--|(?<=\d)\./, afterOperand],
+  // A stray `</b>` is more likely than a comparison with a regular expression.
+  ['js', /<\/(?=[a-z])|[-+*%=<>&|^!~?:;,.([]/, { followsOperand: false }],
+  ['js', /[\w$]+|\S/, (word) => ({ followsOperand: !operatorWords.test(word) })],
+
+  // A browser looks for these even inside a string.
+  [inScriptLiteral, /<(?=\/?script|!--)/, stay, '\\x3C'],
+  [inScriptLiteral, /\\[^<]/, stay],
+  [inScriptLiteral, /\\$/, danglingBackslash],
+  ['js string', /["']/, (quote, { closer }) => (quote === closer ? afterOperand : stay)],
+  ['js template', /`/, afterOperand],
+  ['js template', /\$\{/, openBrace],
+  ['js regexp', /(?<!<)\/|\/(?!script)/, afterOperand],
+  ['js regexp', /\[/, 'js class'],
+  ['js class', /\]/, 'js regexp'],
+]
+
+/** A line break in a comment can end a statement, so one is kept. */
+function commentAsSpace(comment: string): string {
+  return /[\n\r\u2028\u2029]/.test(comment) ? '\n' : ' '
+}
+
+function openBrace(opener: string, { braces }: ScanState): Effect {
+  if (braces.length === maxBraces) return { mistake: `a template literal nests more than ${maxBraces} braces` }
+  const isInLiteral = braces !== '' || opener !== '{'
+  return { mode: 'js', followsOperand: false, braces: isInLiteral ? braces + opener.charAt(0) : '' }
+}
+
+function closeBrace(_: string, { braces }: ScanState): Effect {
+  return { mode: braces.endsWith('$') ? 'js template' : 'js', followsOperand: false, braces: braces.slice(0, -1) }
+}
+
+/** The rules of all modes. */
+export const scanRules: readonly Rule[] = [...markupRules, ...cssRules, ...scriptRules]

@@ -28,3 +28,8 @@ test.each([
 ])('%s exceeds its budget at what it has reached last', (text, place) => {
   expect(() => render(text, Budget.ofWork(5))).toThrow(`${place}: exceeded maximum number of steps`)
 })
+
+test('including a template without data counts towards the budget', () => {
+  const text = `{{ define "empty" }}{{ end }}${'{{ template "empty" }}'.repeat(6)}`
+  expect(() => render(text, Budget.ofWork(5))).toThrow('exceeded maximum number of steps')
+})

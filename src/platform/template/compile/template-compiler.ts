@@ -85,6 +85,8 @@ function compileInclude(action: Include, context: Context): Perform {
   const data = action.pipeline && compilePipeline(action.pipeline, context)
   return (run, dot) => {
     run.site = action
+    // A pipeline costs a step. Without one, templates that each include the next twice could run for years.
+    if (data === undefined) run.spend(1)
     run.include(action.name, data, dot)
   }
 }

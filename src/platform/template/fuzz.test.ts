@@ -150,7 +150,7 @@ function onlyFails(kinds: readonly (new (...args: never[]) => Error)[], run: () 
   try {
     run()
   } catch (error) {
-    if (!kinds.some((kind) => error instanceof kind) || (error as Error).cause instanceof TypeError)
+    if (!kinds.some((kind) => error instanceof kind))
       throw new Error(`${JSON.stringify(input)}: ${error}`, { cause: error })
   }
 }

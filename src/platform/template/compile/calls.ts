@@ -11,6 +11,7 @@ import {
   Slice,
   type Value,
 } from '../../../formats/go/value/value.ts'
+import { reportIfBug } from '../../bug-reports.ts'
 import { BudgetError } from '../budget.ts'
 import { excerpt } from '../syntax/excerpt.ts'
 import type { Site } from '../syntax/tree.ts'
@@ -74,7 +75,7 @@ function invocation(callee: GoMethod, { name, site, args, isPiped }: Call): Invo
     } catch (error) {
       run.site = site
       if (error instanceof BudgetError || error instanceof RangeError) throw error
-      throw new Error(`error calling ${name}: ${(error as Error).message}`)
+      throw new Error(`error calling ${name}: ${reportIfBug(error, 'template')}`)
     }
   }
 }

@@ -50,6 +50,7 @@ function compileStage(stage: Stage, isPiped: boolean, bindings: Bindings): Apply
   if (head.kind === 'function') return compileFunction(head, { name: head.name, site: stage, args, isPiped }, bindings)
   if (args.length === 0 && !isPiped) return start
   return (run, dot) => {
+    // If the variable is undefined, that error takes precedence.
     if (head.kind === 'variable') start(run, dot)
     if (head.kind !== 'pipeline') run.site = head
     throw new Error(`can't give argument to non-function ${excerpt(head)}`)

@@ -2,6 +2,7 @@
 
 import { goQuote } from '../../../formats/go/text/quote.ts'
 import type { CallContext, Value } from '../../../formats/go/value/value.ts'
+import { reportIfBug } from '../../bug-reports.ts'
 import { type Budget, maxTemplateDepth } from '../budget.ts'
 import { printed } from '../printed.ts'
 import { excerpt, placeOf } from '../syntax/excerpt.ts'
@@ -65,8 +66,8 @@ export class Rendering implements CallContext {
       return this.#output.toWellFormed()
     } catch (error) {
       // V8 throws a RangeError if the stack is full, or a string is too long.
-      if (error instanceof RangeError) throw failure(root, 0, ': exceeded maximum depth or size', error)
-      throw failure(this.tree, this.site.offset, ` at <${excerpt(this.site)}>: ${(error as Error).message}`, error)
+      if (error instanceof RangeError) throw failure(root, 0, ': exceeded maximum depth or size')
+      throw failure(this.tree, this.site.offset, ` at <${excerpt(this.site)}>: ${reportIfBug(error, 'template')}`)
     }
   }
 
@@ -118,8 +119,8 @@ export class Rendering implements CallContext {
   }
 }
 
-function failure(tree: Tree, offset: number, detail: string, cause: unknown): TemplateError {
+function failure(tree: Tree, offset: number, detail: string): TemplateError {
   const place = placeOf(tree, offset)
   const position = `${place.template}:${place.line}:${place.column}`
-  return new TemplateError(`template: ${position}: executing ${goQuote(tree.name)}${detail}`, place, { cause })
+  return new TemplateError(`template: ${position}: executing ${goQuote(tree.name)}${detail}`, place)
 }

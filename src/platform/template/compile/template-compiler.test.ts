@@ -1,6 +1,7 @@
 // What compiling could get wrong, because it decides things before the data is known.
 
 import { expect, test } from 'vitest'
+import { takeReportedBugs } from '../../../../test/support/reported-bugs.ts'
 import { Budget } from '../budget.ts'
 import { TemplateSet } from '../template-set.ts'
 
@@ -32,4 +33,10 @@ test.each([
 test('including a template without data counts towards the budget', () => {
   const text = `{{ define "empty" }}{{ end }}${'{{ template "empty" }}'.repeat(6)}`
   expect(() => render(text, Budget.ofWork(5))).toThrow('exceeded maximum number of steps')
+})
+
+test('a bug in a function is reported, without its message', () => {
+  const set = new TemplateSet([], new Map([['broken', { parameters: [], call: () => JSON.parse('secret') }]]))
+  expect(() => set.renderText('{{ broken }}', undefined, 0)).toThrow(/calling broken: a bug in Tocsin \(SyntaxError\)/)
+  expect(takeReportedBugs()).toHaveLength(1)
 })

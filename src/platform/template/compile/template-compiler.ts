@@ -102,7 +102,8 @@ function compileChoice(block: Block, condition: Evaluate, context: Context): Per
 }
 
 function compileLoop(block: Block, collection: Evaluate, context: Context): Perform {
-  // The pipeline has set its variables to the whole collection, which is what `{{ else }}` sees.
+  // The pipeline has set its variables to the whole collection, which is what `{{ else }}` sees. The body gets
+  // variables of the same names for the key and the item.
   const otherwise = compileSequence(block.otherwise, context)
   const [setItem, setKey] = compileTargets(block.pipeline, context.scope).reverse()
   const body = compileSequence(block.body, context)

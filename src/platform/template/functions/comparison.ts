@@ -60,7 +60,8 @@ function trueFor(...orders: readonly Order[]): GoFunction {
 }
 
 function orderOf(a: Value, b: Value): Order {
-  const family = families[kindOf(a)] && families[kindOf(b)] && commonFamily(a, b)
+  // A list and a number are reported as invalid, but a string and a number as incompatible.
+  const family = kindOf(a) in families && kindOf(b) in families ? commonFamily(a, b) : undefined
   if (family?.precedes === undefined) throw new Error('invalid type for comparison')
   if (family.equals(contentOf(a), contentOf(b))) return 'equal'
   return family.precedes(contentOf(a), contentOf(b)) ? 'less' : 'greater'

@@ -154,7 +154,7 @@ function isValid(text: string): boolean {
     html.render(text, harmlessValue, 0)
     return true
   } catch (error) {
-    if (error instanceof TemplateError && !(error.cause instanceof TypeError)) return false
+    if (error instanceof TemplateError) return false
     throw new Error(`fails on ${JSON.stringify(text)}`, { cause: error })
   }
 }

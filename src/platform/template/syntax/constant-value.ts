@@ -49,9 +49,10 @@ function numberValue(text: string): ConstantValue | string {
   if (number === undefined) return `illegal number syntax: ${goQuote(text)}`
   const integer = asInt64(number)
   const hasSign = /^[-+]/.test(text)
-  // Go also reports a wrong octal number, such as 08, as an overflow. One that only fits a uint64 fails when used.
-  const fits = whole === undefined ? /[.ep]/i.test(text) : integer !== undefined || (!hasSign && whole < 2n ** 64n)
-  if (!fits) return `integer overflow: ${goQuote(text)}`
+  // Go reports 08 as an overflow too. An integer that only fits a uint64 is accepted here, and fails when it is used.
+  const isWrongOctal = whole === undefined && !/[.ep]/i.test(text)
+  const isTooLarge = whole !== undefined && integer === undefined && (hasSign || whole >= 2n ** 64n)
+  if (isWrongOctal || isTooLarge) return `integer overflow: ${goQuote(text)}`
   // After a sign, Go takes the digit e for an exponent: -0xe is a float.
   return { value: hasSign && /e/i.test(text) ? Number(number) : number, integer }
 }

@@ -48,13 +48,13 @@ export function readPipeline(tokens: readonly Token[], construct: string, names:
       draft = enclosing.pop() as Draft
       draft.parts?.push(withFields(inner, token, rest))
     } else if (token.text === '(') {
-      partsOf(draft, token)
+      ensureStage(draft, token)
       if (enclosing.push(draft) > maxDepth) throw new SyntaxMistake('max expression depth exceeded', token)
       draft = begin(rest, 'parenthesized pipeline', names.scope)
     } else {
       const expression = expressionOf(token, names)
       if (expression === undefined) throw misplaced(token, draft.parts === undefined ? draft.construct : 'operand')
-      partsOf(draft, token).push(withFields(expression, token, rest))
+      ensureStage(draft, token).push(withFields(expression, token, rest))
     }
   }
 }
@@ -79,7 +79,7 @@ function begin(rest: Token[], construct: string, scope: Scope): Draft {
 }
 
 /** Returns the parts of the current stage. If there is none, one starts at the token. */
-function partsOf(draft: Draft, { offset }: Token): Expression[] {
+function ensureStage(draft: Draft, { offset }: Token): Expression[] {
   if (draft.parts === undefined) {
     draft.parts = []
     draft.stages.push({ offset, parts: draft.parts })

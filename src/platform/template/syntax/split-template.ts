@@ -37,8 +37,9 @@ const patterns: readonly (readonly [Token['kind'], RegExp])[] = [
   ['field', new RegExp(`[.]${letter}*`, 'uy')],
   ['variable', new RegExp(`[$]${letter}*`, 'uy')],
   ['word', new RegExp(`${letter}+`, 'uy')],
-  ['string', /"[^"\\\n]*(?:\\[^\n][^"\\\n]*)*"|`[^`]*`/y],
-  ['character', /'[^'\\\n]*(?:\\[^\n][^'\\\n]*)*'/y],
+  // A quote ends a constant if an even number of backslashes precedes it.
+  ['string', /"[^\n]*?"(?<=[^\\](?:\\\\)*")|`[^`]*`/y],
+  ['character', /'[^\n]*?'(?<=[^\\](?:\\\\)*')/y],
   ['sign', /\}\}|:=|(?![:"'`])[!-~]/y],
 ]
 

@@ -61,5 +61,5 @@ export type Site = Exclude<Statement, Block> | Expression | Stage
 
 /** Whether a template has only white space. */
 export function isBlank({ body }: Tree): boolean {
-  return body.every((statement) => statement.kind === 'text' && !/\P{White_Space}/u.test(statement.text))
+  return body.every((statement) => statement.kind === 'text' && statement.text.trim() === '')
 }

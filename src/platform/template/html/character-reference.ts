@@ -87,7 +87,7 @@ export function decodeCharacterReferences(text: string): string {
     (whole, hex, decimal, name, end) => {
       if (hex !== undefined) return numbered(Number.parseInt(hex, 16))
       if (decimal !== undefined) return numbered(Number.parseInt(decimal, 10))
-      if (end === ';') return syntactic[name] ?? 'é'
+      if (end === ';') return Object.hasOwn(syntactic, name) ? (syntactic[name] as string) : 'é'
       const known = lax.exec(name)?.[0]
       return known === undefined ? whole : `${syntactic[known]}${name.slice(known.length)}`
     },

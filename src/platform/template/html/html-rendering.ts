@@ -43,9 +43,12 @@ export class HtmlRendering extends Rendering {
   override writeValue(value: Value, { pipeline }: Print): void {
     if (!this.#position.isCached) this.spend(uncachedWork)
     const { escapers, next } = this.#position.afterValue()
-    this.#position = next
-    if (pipeline.stages.some(escapingFunction)) this.#writeEscaped(...withExplicitEscaping(pipeline, value, next.state))
-    else this.#writeEscaped(value, escapers)
+    const text = pipeline.stages.some(escapingFunction)
+      ? this.#escaped(...withExplicitEscaping(pipeline, value, next.state))
+      : this.#escaped(value, escapers)
+    // After `id={{ safeHtml "<br>" }}`, the attribute still lacks its value.
+    if (text !== '') this.#position = next
+    this.write(text)
   }
 
   protected override checkEnd(): void {
@@ -57,7 +60,7 @@ export class HtmlRendering extends Rendering {
   }
 
   /** An escaper costs as much as the call of a function. */
-  #writeEscaped(value: Value, escapers: readonly Escaper[]): void {
+  #escaped(value: Value, escapers: readonly Escaper[]): string {
     let input = value
     let text = ''
     for (let i = 0; i < escapers.length; i++) {
@@ -66,7 +69,7 @@ export class HtmlRendering extends Rendering {
       this.spend(text.length / 4)
       input = text
     }
-    this.write(text)
+    return text
   }
 }
 
@@ -80,7 +83,8 @@ function partOf({ text, offset }: Text, index: number, lead: number): Text {
 function unfinishedPart({ mode, element, quote }: ScanState): string {
   if (quote) return `an attribute of this tag; close it with ${quote}`
   if (mode === 'comment') return 'this comment; close it with -->'
-  if (quote === '' || !/^(?:text only|css|js)/.test(mode)) return 'this tag; close it with >'
+  const isInContent = quote === undefined && /^(?:text only|css|js)/.test(mode)
+  if (!isInContent) return 'this tag; close it with >'
   if (mode.startsWith('js ')) return 'a string, regular expression or comment of this script'
   return `this element; close it with </${element}>`
 }

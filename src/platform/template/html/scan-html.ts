@@ -43,7 +43,7 @@ export function scanHtml(text: string, start: ScanState): Scan {
   let state = start
   let lastOpening: number | undefined
   for (let index = 0; index < text.length; ) {
-    const segment = segmentAt(text, index, state)
+    const segment = state.quote === undefined ? applyRule(text, index, state) : attributeValue(text, index, state)
     if (state.mode === 'text' && segment.state.mode !== 'text') lastOpening = index
     parts.push(segment.output)
     state = segment.state
@@ -54,20 +54,18 @@ export function scanHtml(text: string, start: ScanState): Scan {
   return { output: output === text ? text : output, state, lastOpening }
 }
 
-/** Returns the text of HTML, without tags, comments, scripts and styles. It ends at a malformed tag. */
+/** Returns the text of HTML, without tags, comments, scripts and styles. It ends at a malformed attribute name. */
 export function stripTags(html: string): string {
   let text = ''
   let state = inText
   try {
     for (let index = 0; index < html.length; ) {
-      const segment = segmentAt(html, index, state)
-      // Nothing was removed before the last segment, so this is no markup, as in `a <b`.
-      if (text.length + segment.source.length === html.length) return html
-      if (isText(state) && isText(segment.state)) text += segment.source
-      // Of a script or a style, only the end tag matters.
-      const isCode = segment.state.quote === undefined && ['js', 'css'].includes(segment.state.mode)
-      state = isCode ? { ...segment.state, mode: 'text only' } : segment.state
+      const segment = skimAt(html, index, state)
+      const isFirstMarkup = text.length === index
       index += segment.source.length
+      // `a <b` is rather a comparison than the start of a tag.
+      if ((isText(state) && isText(segment.state)) || (isFirstMarkup && index === html.length)) text += segment.source
+      state = segment.state
     }
   } catch (error) {
     if (!(error instanceof HtmlMistake)) throw error
@@ -75,12 +73,15 @@ export function stripTags(html: string): string {
   return text
 }
 
-function isText({ mode, element }: ScanState): boolean {
-  return mode === 'text' || (mode === 'text only' && element !== 'script' && element !== 'style')
+/** Returns the next segment, but only looks for the end of an attribute's value, a script or a style. */
+function skimAt(text: string, index: number, state: ScanState): Segment {
+  const { quote, mode, element } = state
+  if (quote !== undefined) return unchanged(valueAt(text, index, quote) + quote, { ...inText, mode: 'tag', element })
+  return applyRule(text, index, mode === 'js' || mode === 'css' ? { ...state, mode: 'text only' } : state)
 }
 
-function segmentAt(text: string, index: number, state: ScanState): Segment {
-  return state.quote === undefined ? applyRule(text, index, state) : attributeValue(text, index, state)
+function isText({ mode, element }: ScanState): boolean {
+  return mode === 'text' || (mode === 'text only' && element !== 'script' && element !== 'style')
 }
 
 /** Returns what a rule matches at the index, or otherwise the text up to the next match. */
@@ -102,13 +103,18 @@ function applyRule(text: string, index: number, state: ScanState): Segment {
 /** Like a browser, finds the end of a value before it looks at the URL, script or style inside. */
 function attributeValue(text: string, index: number, state: ScanState): Segment {
   const { quote = '', mode, element } = state
-  const end = quote === '' ? (findFrom(/[ \t\n\f\r>]/g, text, index)?.index ?? -1) : text.indexOf(quote, index)
-  const value = text.slice(index, end < 0 ? undefined : end)
+  const value = valueAt(text, index, quote)
   const sign = quote === '' ? /["'`<=]/.exec(value) : null
   if (sign !== null) throw new HtmlMistake(`an attribute's value with ${sign[0]} must be in quotes`, index + sign.index)
-  if (end < 0) return unchanged(value, stateInValue(decodeCharacterReferences(value), state, text.length))
+  const isUnfinished = index + value.length === text.length
+  if (isUnfinished) return unchanged(value, stateInValue(decodeCharacterReferences(value), state, text.length))
   const holdsData = mode === 'script type' && !isScriptType(value)
   return unchanged(value + quote, { ...inText, mode: 'tag', element: holdsData ? '' : element })
+}
+
+function valueAt(text: string, index: number, quote: string): string {
+  const end = quote === '' ? (findFrom(/[ \t\n\f\r>]/g, text, index)?.index ?? -1) : text.indexOf(quote, index)
+  return text.slice(index, end < 0 ? undefined : end)
 }
 
 /** @param end where a mistake is reported, since decoding has shifted the positions */

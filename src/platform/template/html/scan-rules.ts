@@ -1,7 +1,7 @@
 // The syntax of HTML, CSS and JavaScript, as far as escaping depends on it.
 //
 // Of a mode's rules, the one that matches earliest in the text applies, and of those the first in the table. Text that
-// no rule matches is copied. Patterns ignore case, and must not have capturing groups.
+// no rule matches is copied. Patterns get the flags i and s, and must not have capturing groups.
 
 import { attributeContent } from './attribute-content.ts'
 import { rejected } from './escapers/escaper.ts'
@@ -19,6 +19,7 @@ export type Rule = readonly [
 ]
 
 const stay: Effect = {}
+const inEndTag: Effect = { ...inText, mode: 'tag' }
 
 /** The elements with rules of their own, and the mode of their content. */
 const specialElements: ReadonlyMap<string, Mode> = new Map([
@@ -32,7 +33,7 @@ const specialElements: ReadonlyMap<string, Mode> = new Map([
 const endTag = /<\/[a-z]+(?=[ \t\n\f/>])/
 const spaces = /[ \t\n\f\r]+/
 const attributeName = /[^ \t\n\f\r=>"'<]+/
-const nextAttribute = `(?=${attributeName.source}[ \\t\\n\\f\\r]*=)`
+const nextAttribute = /(?=[-\w:]+[ \t\n\f\r]*=)/
 const inTag: readonly Mode[] = ['tag', 'name', 'name and space']
 const beforeValue: readonly Mode[] = ['equals', 'equals and space']
 
@@ -52,12 +53,12 @@ const markupRules: readonly Rule[] = [
   ['tag', /^[ \t\n\f\r]*=/, { mode: 'equals', valueMode: 'plain' }, ` ${rejected}=`],
   ['tag', /=/, { mistake: 'an attribute has no name before its =' }],
   // Alertmanager accepts `<title</title>`.
-  [inTag, endTag, (tag, state) => (endElement(tag, state) === stay ? strayInTag('<') : { mode: 'tag', element: '' })],
+  [inTag, endTag, (tag, state) => (isOwnEndTag(tag, state) ? inEndTag : strayInTag('<'))],
   [inTag, /["'<]/, strayInTag],
 
   // If `bgcolor={{ if … }}red{{ end }} align="…"` has no colour, a browser would take the next attribute as the value.
-  ['equals', new RegExp(`(?=${spaces.source}${nextAttribute})`), 'tag', '""'],
-  ['equals and space', new RegExp(nextAttribute), 'tag', '"" '],
+  ['equals', new RegExp(`(?=${spaces.source}${nextAttribute.source})`), 'tag', '""'],
+  ['equals and space', nextAttribute, 'tag', '"" '],
   [beforeValue, spaces, 'equals and space'],
   [beforeValue, /["']?/, (quote, { valueMode }) => ({ mode: valueMode, quote })],
 
@@ -81,7 +82,7 @@ function startAttribute(written: string, { element }: ScanState): Effect {
   if (element === 'script' && name === 'type') return { mode: 'name', valueMode: 'script type' }
   if (element === 'meta' && name === 'content') return { mode: 'name', valueMode: 'meta' }
   const content = attributeContent(name)
-  return { mode: 'name', valueMode: content === 'html' || content === 'unsafe' ? 'plain' : content }
+  return { mode: 'name', valueMode: content === 'unsafe' ? 'plain' : content }
 }
 
 function startContent(_: string, { element }: ScanState): Effect {
@@ -89,8 +90,12 @@ function startContent(_: string, { element }: ScanState): Effect {
   return mode === 'text' ? inText : { ...inText, mode, element }
 }
 
-function endElement(tag: string, { element, quote }: ScanState): Effect {
-  return quote === undefined && tag.toLowerCase() === `</${element}` ? { ...inText, mode: 'tag' } : stay
+function endElement(tag: string, state: ScanState): Effect {
+  return isOwnEndTag(tag, state) ? inEndTag : stay
+}
+
+function isOwnEndTag(tag: string, { element, quote }: ScanState): boolean {
+  return quote === undefined && tag.toLowerCase() === `</${element}`
 }
 
 function extendUrl(_: string, { url }: ScanState): Effect {
@@ -108,6 +113,8 @@ const cssRules: readonly Rule[] = [
   ['css', /(?<![-\w\x80-\uffff])url[ \t\n\f\r]*\([ \t\n\f\r]*["']?/, startCssUrl],
   [inCssLiteral, /["') \t\n\f\r]/, endCssLiteral],
   [inCssLiteral, /\\$/, danglingBackslash],
+  // A scheme can still follow escaped white space.
+  [inCssLiteral, /\\(?:[ \t\n\f\r]|0{0,5}(?:[9acd]|20)(?![\da-f]))/, stay],
   [inCssLiteral, /\\?[?#]/, { url: 'query' }],
   [inCssLiteral, /[\w/+]+|\\[^<]|./, extendUrl],
 
@@ -162,6 +169,7 @@ const scriptRules: readonly Rule[] = [
   ['js string', /["']/, (quote, { closer }) => (quote === closer ? afterOperand : stay)],
   ['js template', /`/, afterOperand],
   ['js template', /\$\{/, openBrace],
+  // As in Alertmanager, the slash of `</script` does not end a regular expression.
   ['js regexp', /(?<!<)\/|\/(?!script)/, afterOperand],
   ['js regexp', /\[/, 'js class'],
   ['js class', /\]/, 'js regexp'],
@@ -178,8 +186,9 @@ function openBrace(opener: string, { braces }: ScanState): Effect {
   return { mode: 'js', followsOperand: false, braces: isInLiteral ? braces + opener.charAt(0) : '' }
 }
 
+/** What precedes the brace suggests what a slash means: it divides after `{ a: 1 }`, but not after `{ f(); }`. */
 function closeBrace(_: string, { braces }: ScanState): Effect {
-  return { mode: braces.endsWith('$') ? 'js template' : 'js', followsOperand: false, braces: braces.slice(0, -1) }
+  return { mode: braces.endsWith('$') ? 'js template' : 'js', braces: braces.slice(0, -1) }
 }
 
 /** The rules of all modes. */

@@ -20,7 +20,10 @@ export function asCssValue(value: Value): string {
 
 /** In a string. A space ends an escape wherever the next character could be taken as a part of it. */
 export function inCssString(value: Value): string {
-  return textToEscape(value).replace(/[\0\t\n\f\r"&'()+/:;<>\\{}](?=([\da-f \t\n\f\r]|$)|)/gi, (character, follower) =>
-    character === '\\' ? '\\\\' : `\\${hexCode(character)}${follower === undefined ? '' : ' '}`,
-  )
+  const text = textToEscape(value)
+  return text.replace(/[\0\t\n\f\r"&'()+/:;<>\\{}]/g, (character, index) => {
+    if (character === '\\') return '\\\\'
+    const endsClearly = /[^\da-f \t\n\f\r]/i.test(text.charAt(index + 1))
+    return `\\${hexCode(character)}${endsClearly ? '' : ' '}`
+  })
 }

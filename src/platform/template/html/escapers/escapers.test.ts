@@ -40,6 +40,8 @@ table('inQuotes', inQuotes, [
   ['a<!-- b -->c<script>d</script>e', 'ace', 'html'],
   ['<p title="a>b" x=\'c>d\' y=e>f', 'f', 'html'],
   ['<p title="a', '', 'html'],
+  ['see <a href=/x?a=b>this</a> now', 'see this now', 'html'],
+  ['<script type="text/x">a</script>b', 'b', 'html'],
   ['a <b', 'a &lt;b', 'html'],
   ['<script>"</script>a', 'a', 'html'],
 ])

@@ -24,7 +24,10 @@ export function escapingFunction({ head }: Stage): Name | undefined {
   return head.kind === 'function' && (head.name === 'html' || head.name === 'urlquery') ? head.name : undefined
 }
 
-/** If a pipeline ends in one of the functions, returns a pipeline that only lists that function's arguments. */
+/**
+ * If a pipeline ends in one of the functions, returns a pipeline that only lists that function's arguments. The call
+ * must wait, because other escapers may come first: in `href="{{ .URL | html }}"`, those for URLs do.
+ */
 export function withoutFinalEscaping(pipeline: Pipeline): Pipeline {
   const last = pipeline.stages.at(-1) as Stage
   if (escapingFunction(last) === undefined) return pipeline
@@ -51,7 +54,9 @@ export function withExplicitEscaping(
   const automatic = escapersFor(state)
   const { escaper, replaces } = functions[name]
   const { items } = listed as Slice
+  // `html .Value` escapes even a trusted value as plain text. `.Value | html` keeps its type for earlier escapers.
   const args = stages.length === 1 ? [sprint(items)] : items
   const index = automatic.findIndex((each) => replaces.includes(each))
-  return index < 0 ? [textOfAll(args), [escaper, ...automatic]] : [args.at(-1), automatic.with(index, escaper)]
+  if (index >= 0) return [args.at(-1), automatic.with(index, escaper)]
+  return [textOfAll(args), [escaper, ...automatic]]
 }

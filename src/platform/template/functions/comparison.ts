@@ -76,7 +76,7 @@ function areEqual(a: Value, b: Value): boolean {
   }
   if (isNilValue(a) || isNilValue(b)) return isNilValue(a) && isNilValue(b)
   if (!isComparable(typeOf(b))) throw new Error(sprintf('non-comparable type %s: %s', [b, typeName(b)]))
-  return haveSameContent(a, b)
+  return a === b || haveSameContent(a, b)
 }
 
 /** Undefined if both values are composite, such as structs. Throws an Error if their families differ. */

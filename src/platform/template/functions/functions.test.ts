@@ -76,6 +76,10 @@ describe('toDate and mustToDate', () => {
   })
 })
 
+test('a time with an offset equals itself', () => {
+  expect(rendered('{{ $time := toDate "15 -07" "12 +01" }}{{ eq $time $time }}')).toBe('true')
+})
+
 test('reReplaceAll finds no empty match inside a character, or right after another match', () => {
   expect(rendered('{{ reReplaceAll "a*" "-" "🚀aab" }}')).toBe('-🚀-b-')
 })

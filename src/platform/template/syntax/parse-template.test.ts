@@ -7,6 +7,7 @@ const render = (text: string) => new TemplateSet().renderText(text, undefined, 0
 
 test.each([
   ['{{ 1\n\n', '3: unclosed action'],
+  ['{{ (1\n-}}', '1: unclosed left paren'],
   ['{{ nosuch\n"a', '1: function "nosuch" not defined'],
   ['{{ 1 |\n2\n}}', '3: non executable command in pipeline stage 2'],
   ['{{ \udc80 }}', '1: unrecognized character in action: U+DC80'],

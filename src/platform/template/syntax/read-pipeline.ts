@@ -38,8 +38,8 @@ export function readPipeline(tokens: readonly Token[], construct: string, names:
   for (;;) {
     const token = rest.pop() as Token
     if (token.text === '}}') {
-      if (enclosing.length > 0) throw new SyntaxMistake('unclosed left paren', token)
-      return complete(draft, token)
+      if (enclosing.length === 0) return complete(draft, token)
+      throw new SyntaxMistake('unclosed left paren', { offset: token.offset - (token.trims ? ' -'.length : 0) })
     }
     if (token.text === '|' && draft.parts !== undefined) {
       draft.parts = undefined

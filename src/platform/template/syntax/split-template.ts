@@ -9,6 +9,8 @@ export interface Token {
   /** For an invalid token, the error message. It is only reported if the action has no earlier mistake. */
   readonly text: string
   readonly offset: number
+  /** True for the `}}` of ` -}}`. */
+  readonly trims?: boolean
 }
 
 /** What follows `{{`. The last token is `}}`, or is invalid. */
@@ -40,7 +42,7 @@ const patterns: readonly (readonly [Token['kind'], RegExp])[] = [
   // A quote ends a constant if an even number of backslashes precedes it.
   ['string', /"[^\n]*?"(?<=[^\\](?:\\\\)*")|`[^`]*`/y],
   ['character', /'[^\n]*?'(?<=[^\\](?:\\\\)*')/y],
-  ['sign', /\}\}|:=|(?![:"'`])[!-~]/y],
+  ['sign', /:=|(?![:"'`])[!-~]/y],
 ]
 
 /** Why no pattern matches, by the first character. */
@@ -72,7 +74,7 @@ export function* splitTemplate(source: string): Generator<Text | Action> {
     if (!isComment || last.kind === 'invalid') yield { kind: 'action', offset: found.index, tokens }
     if (last.kind === 'invalid') return
     offset = endOf(last)
-    if (source[last.offset - 1] === '-') offset = skip(spaces, source, offset)
+    if (last.trims) offset = skip(spaces, source, offset)
   }
 }
 
@@ -85,7 +87,7 @@ function endOfComment(source: string, start: number): Token {
   const end = source.indexOf('*/', start)
   if (end < 0) return invalid('unclosed comment', start)
   const offset = skip(/\*\/(?:[ \t\r\n]-)?/y, source, end)
-  if (source.startsWith('}}', offset)) return { kind: 'sign', text: '}}', offset }
+  if (source.startsWith('}}', offset)) return tokenAt(source, offset)
   return invalid('comment ends before closing delimiter', start)
 }
 
@@ -100,6 +102,7 @@ function tokensFrom(source: string, start: number): Token[] {
 }
 
 function tokenAt(source: string, offset: number): Token {
+  if (source.startsWith('}}', offset)) return { kind: 'sign', text: '}}', offset, trims: source[offset - 1] === '-' }
   for (const [kind, pattern] of patterns) {
     pattern.lastIndex = offset
     const match = pattern.exec(source)

@@ -19,7 +19,6 @@ const renderedOnlyByTocsin: Readonly<Record<string, string>> = {
   '<a href="{{ with .Status }}?q={{ . }}{{ end }}&r={{ "z" }}">': '<a href="?q=firing&r=z">',
   'line\n<p>\n  {{ "ä" }}{{ if true }}<a href="\n{{ if true }}?{{ end }}ü{{ .Status }}">{{ end }}':
     'line\n<p>\n  ä<a href="\n?üfiring">',
-  '{{ if true }}<p{{ end }}>': '<p>',
   '{{ if true }}<a href="{{ else }}<b title="{{ end }}x">': '<a href="x">',
   '{{ with .Status }}<a href="{{ else }}<a title="{{ end }}">': '<a href="">',
   '{{ if true }}a{{ else if false }}<b{{ else }}c{{ end }}': 'a',

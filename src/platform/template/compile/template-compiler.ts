@@ -12,6 +12,8 @@ import { compileTargets } from './variables.ts'
 interface Context extends Bindings {
   /** Returns the part of an action's pipeline that computes the value for `Rendering.writeValue`. By default, all. */
   readonly valuePart?: (pipeline: Pipeline) => Pipeline
+  /** Adds a check to a branch of a block. `alternative` is the block's other branch. */
+  readonly checkBranch?: (branch: Perform, alternative: readonly Statement[]) => Perform
 }
 
 /** Returns a function that compiles each template at its first use, and remembers the result. */
@@ -28,7 +30,8 @@ export function templateCompiler(options: Omit<Context, 'scope'>): (tree: Tree) 
 
 function compileSequence(statements: readonly Statement[], context: Context): Perform {
   const outerVariables = context.scope.size
-  const steps = statements.map((statement) => compileStatement(statement, context))
+  const steps: Perform[] = []
+  for (const statement of statements) steps.push(compileStatement(statement, context))
   context.scope.shrinkTo(outerVariables)
   if (steps.length === 1) return steps[0] as Perform
   return (run, dot) => {
@@ -91,9 +94,14 @@ function compileInclude(action: Include, context: Context): Perform {
   }
 }
 
+function compileBranch(branch: readonly Statement[], alternative: readonly Statement[], context: Context): Perform {
+  const perform = compileSequence(branch, context)
+  return branch.length > 0 && context.checkBranch ? context.checkBranch(perform, alternative) : perform
+}
+
 function compileChoice(block: Block, condition: Evaluate, context: Context): Perform {
-  const body = compileSequence(block.body, context)
-  const otherwise = compileSequence(block.otherwise, context)
+  const body = compileBranch(block.body, block.otherwise, context)
+  const otherwise = compileBranch(block.otherwise, block.body, context)
   const setsDot = block.kind === 'with'
   return (run, dot) => {
     const value = condition(run, dot)
@@ -104,9 +112,9 @@ function compileChoice(block: Block, condition: Evaluate, context: Context): Per
 function compileLoop(block: Block, collection: Evaluate, context: Context): Perform {
   // The pipeline has set its variables to the whole collection, which is what `{{ else }}` sees. The body gets
   // variables of the same names for the key and the item.
-  const otherwise = compileSequence(block.otherwise, context)
+  const otherwise = compileBranch(block.otherwise, block.body, context)
   const [setItem, setKey] = compileTargets(block.pipeline, context.scope).reverse()
-  const body = compileSequence(block.body, context)
+  const body = compileBranch(block.body, block.otherwise, context)
   return (run, dot) => {
     const { length, itemAt, keyAt = BigInt } = listOf(dereference(collection(run, dot)).value, setKey !== undefined)
     // In Go, a `break` after `else` leaves this loop, but a `continue` there belongs to the enclosing one.

@@ -6,12 +6,15 @@ import { escapersFor } from './escapers/escapers-for.ts'
 import { type Scan, scanHtml } from './scan-html.ts'
 import { inText, type ScanState, stateOfValue } from './scan-state.ts'
 
-type TextStep = Omit<Scan, 'state'> & { readonly next: DocumentPosition }
+/** What is written for a text, and the position after it. */
+export type TextStep = Omit<Scan, 'state'> & { readonly next: DocumentPosition }
 type ValueStep = { readonly escapers: readonly Escaper[]; readonly next: DocumentPosition }
 
 /** A state of the scanner, with the steps that are known from it. Equal states share one position. */
 export class DocumentPosition {
   readonly state: ScanState
+  /** False inside a tag, a comment, or an element such as <script>. */
+  readonly isInText: boolean
   /** False inside `${ }`. Braces can nest in countless ways, so these states could fill the memory. */
   readonly isCached: boolean
   readonly #all: Map<string, DocumentPosition>
@@ -21,6 +24,7 @@ export class DocumentPosition {
   /** Without arguments, creates the start of a document, with an empty cache. */
   constructor(state: ScanState = inText, all = new Map<string, DocumentPosition>()) {
     this.state = state
+    this.isInText = state.mode === 'text'
     this.isCached = state.braces === ''
     this.#all = all
     if (this.isCached) all.set(keyOf(state), this)

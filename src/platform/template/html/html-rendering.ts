@@ -2,9 +2,9 @@
 // value for the place that this text has reached. Values are never scanned, so they cannot change that place.
 
 import type { Value } from '../../../formats/go/value/value.ts'
-import { type Environment, Rendering } from '../compile/rendering.ts'
-import type { Print, Text, Tree } from '../syntax/tree.ts'
-import type { DocumentPosition } from './document-position.ts'
+import { type Environment, type Perform, Rendering } from '../compile/rendering.ts'
+import type { Print, Statement, Text, Tree } from '../syntax/tree.ts'
+import type { DocumentPosition, TextStep } from './document-position.ts'
 import type { Escaper } from './escapers/escaper.ts'
 import { escapingFunction, withExplicitEscaping } from './escapers/explicit-escaping.ts'
 import { HtmlMistake } from './scan-html.ts'
@@ -26,18 +26,26 @@ export class HtmlRendering extends Rendering {
     this.#position = start
   }
 
-  override writeText(text: Text): void {
-    if (!this.#position.isCached) this.spend(uncachedWork + text.text.length)
-    try {
-      const { output, next, lastOpening } = this.#position.afterText(text)
-      if (lastOpening !== undefined && next.state.mode !== 'text')
-        this.#opening = { tree: this.tree, text, index: lastOpening }
-      this.#position = next
-      this.write(output)
-    } catch (error) {
-      if (error instanceof HtmlMistake) this.site = partOf(text, error.index, excerptLength / 2)
-      throw error
+  /**
+   * Makes a branch fail if it leaves a tag or a comment open, and the block's other branch would not. Otherwise, a typo
+   * such as `<!-- row ->` in a loop would silently hide the alerts, up to the end of the next comment.
+   */
+  static checkBranch(branch: Perform, alternative: readonly Statement[]): Perform {
+    return (rendering, dot) => {
+      const run = rendering as HtmlRendering // No other rendering runs the templates that are compiled with this.
+      const start = run.#position
+      const jump = branch(run, dot)
+      const hasOpened = start.isInText && !run.#position.isInText
+      if (hasOpened && run.#foresee(alternative, start)?.isInText) run.#failAtOpening('a branch or loop')
+      return jump
     }
+  }
+
+  override writeText(text: Text): void {
+    const { output, next, lastOpening } = this.#scan(text, this.#position)
+    if (lastOpening !== undefined && !next.isInText) this.#opening = { tree: this.tree, text, index: lastOpening }
+    this.#position = next
+    this.write(output)
   }
 
   override writeValue(value: Value, { pipeline }: Print): void {
@@ -52,11 +60,39 @@ export class HtmlRendering extends Rendering {
   }
 
   protected override checkEnd(): void {
-    const { state } = this.#position
-    if (state.mode === 'text' || this.#opening === undefined) return
-    this.tree = this.#opening.tree
-    this.site = partOf(this.#opening.text, this.#opening.index, 0)
-    throw new Error(`the HTML ends inside ${unfinishedPart(state)}`)
+    if (!this.#position.isInText) this.#failAtOpening('the HTML')
+  }
+
+  #failAtOpening(subject: string): never {
+    if (this.#opening !== undefined) {
+      this.tree = this.#opening.tree
+      this.site = partOf(this.#opening.text, this.#opening.index, 0)
+    }
+    throw new Error(`${subject} ends inside ${unfinishedPart(this.#position.state)}`)
+  }
+
+  #scan(text: Text, position: DocumentPosition): TextStep {
+    if (!position.isCached) this.spend(uncachedWork + text.text.length)
+    try {
+      return position.afterText(text)
+    } catch (error) {
+      if (error instanceof HtmlMistake) this.site = partOf(text, error.index, excerptLength / 2)
+      throw error
+    }
+  }
+
+  /** Returns where statements would lead, by the first branch of each block. Undefined if they jump or include. */
+  #foresee(statements: readonly Statement[], start: DocumentPosition): DocumentPosition | undefined {
+    this.spend(statements.length)
+    let position: DocumentPosition | undefined = start
+    for (const statement of statements) {
+      if (statement.kind === 'text') position = this.#scan(statement, position).next
+      else if ('body' in statement) position = this.#foresee(statement.body, position)
+      else if (statement.kind !== 'print') position = undefined
+      else if (statement.pipeline.targets.length === 0) position = position.afterValue().next
+      if (position === undefined) break
+    }
+    return position
   }
 
   /** An escaper costs as much as the call of a function. */

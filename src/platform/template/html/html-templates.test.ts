@@ -83,10 +83,20 @@ test.each([
   expect(render(text, '{{ define "q" }}?{{ end }}')).toBe(expected)
 })
 
+test.each([
+  '{{ if 1 }}<td id="a{{ else }}<th id="{{ 1 }}{{ end }}">',
+  '{{ if 1 }}<td id="a"{{ else if 1 }}<th{{ else }}<td{{ end }}>',
+  '{{ if 1 }}<td id="a"{{ else }}{{ block "cell" . }}<th{{ end }}{{ end }}>',
+  '{{ range 2 }}{{ if . }}<td id="a"{{ else }}{{ continue }}{{ end }}>{{ end }}',
+  '{{ if 1 }}<!-- a{{ else }}<!-- b{{ end }}--><td id="a">',
+])('a branch may leave open what the other one leaves open too: %s', (text) => {
+  expect(render(text)).toBe('<td id="a">')
+})
+
 test('a failed rendering does not affect the next one', () => {
   const html = new HtmlTemplates(new TemplateSet())
   const text = '{{ "<" }}{{ if . }}<script>{{ end }}'
-  expect(() => html.render(text, true, 0)).toThrow('the HTML ends inside')
+  expect(() => html.render(text, true, 0)).toThrow('ends inside this element')
   expect(html.render(text, false, 0)).toBe('&lt;')
 })
 
@@ -98,6 +108,9 @@ test.each([
   ['<script>"</script>', '1:0', 'the HTML ends inside a string, regular expression or comment of this script'],
   ['<p\n  a"b>', '2:3', '<<p a"b>>: unexpected " in a tag; look for a missing >, = or quote before it'],
   ['<a href= https://h/?a=b>', '1:21', "an attribute's value with = must be in quotes"],
+  ['{{ range 2 }}<!-- a ->{{ . }}{{ end }}<!-- b -->', '1:13', 'a branch or loop ends inside this comment'],
+  ['{{ if 0 }}<b>a</b>{{ else }}<!-- a ->{{ end }}<!-- b -->', '1:28', 'a branch or loop ends inside this comment'],
+  ['{{ range 2 }}<a href="{{ . }}>a{{ end }}', '1:13', 'a branch or loop ends inside an attribute of this tag'],
   ['<p =a>', '1:3', 'an attribute has no name before its ='],
   ['<a href=/?a=b>', '1:11', "an attribute's value with = must be in quotes"],
   [`<p onclick="'\\{{ 1 }}'">`, '1:13', 'a backslash would escape what follows this text'],

@@ -20,7 +20,11 @@ export class HtmlTemplates {
 
   constructor(set: TemplateSet) {
     this.#set = set
-    this.#compile = templateCompiler({ functions: set.functions, valuePart: withoutFinalEscaping })
+    this.#compile = templateCompiler({
+      functions: set.functions,
+      valuePart: withoutFinalEscaping,
+      checkBranch: HtmlRendering.checkBranch,
+    })
   }
 
   /**

@@ -105,6 +105,7 @@ const places = [
   '<p title=@>',
   '<p id={{ if false }}x{{ end }} title="@">',
   '<p {{ if false }}title{{ end }}="@">',
+  '<p a/="@" @/ ="@">',
   '<a href="@" onclick="@" style="@">',
   '<style>@</style>',
   '<style>"@"</style>',

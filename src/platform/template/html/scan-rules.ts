@@ -47,10 +47,11 @@ const markupRules: readonly Rule[] = [
 
   [inTag, />/, startContent],
   [['tag', 'name and space'], attributeName, startAttribute],
+  ['name', /\/(?![^ \t\n\f\r=])/, 'tag'],
   ['name', spaces, 'name and space'],
   [['name', 'name and space'], /=/, 'equals'],
   // In `{{ if … }}bgcolor{{ end }}="…"`, the name may be missing. A browser would then ignore the quotes.
-  ['tag', /^[ \t\n\f\r]*=/, { mode: 'equals', valueMode: 'plain' }, ` ${rejected}=`],
+  ['tag', /(?<=^|\/)[ \t\n\f\r]*=/, { mode: 'equals', valueMode: 'plain' }, ` ${rejected}=`],
   ['tag', /=/, { mistake: 'an attribute has no name before its =' }],
   // Alertmanager accepts `<title</title>`.
   [inTag, endTag, (tag, state) => (isOwnEndTag(tag, state) ? inEndTag : strayInTag('<'))],
@@ -78,6 +79,8 @@ function startTag(tag: string): Effect {
 }
 
 function startAttribute(written: string, { element }: ScanState): Effect {
+  // For a browser, a slash ends the attribute, so no value can follow.
+  if (written.endsWith('/')) return 'tag'
   const name = written.toLowerCase()
   if (element === 'script' && name === 'type') return { mode: 'name', valueMode: 'script type' }
   if (element === 'meta' && name === 'content') return { mode: 'name', valueMode: 'meta' }

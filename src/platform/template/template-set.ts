@@ -141,11 +141,15 @@ export class TemplateSet {
     this.#texts.clear()
   }
 
-  #render(text: string, data: Value, environment: Pick<Environment, 'now' | 'budget' | 'routeLabel'>): string {
+  #render(
+    text: string,
+    data: Value,
+    { now, budget, routeLabel }: Pick<Environment, 'now' | 'budget' | 'routeLabel'>,
+  ): string {
     // Most texts contain no actions, and need no parser.
     if (!text.includes('{{')) return text
     const { tree, lookup } = this.parseText(text)
-    return new Rendering(tree, { ...environment, lookup, compile: this.#compile }).render(data)
+    return new Rendering(tree, { now, budget, routeLabel, lookup, compile: this.#compile }).render(data)
   }
 
   #inTextOrSet(own: ReadonlyMap<string, Tree>, name: string): Tree | undefined {

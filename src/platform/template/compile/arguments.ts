@@ -21,7 +21,7 @@ export type Argument = (run: Rendering, dot: Value, type: GoType) => Value
 
 /** Returns a computed value as a parameter of the type receives it. Throws an Error if it has another type. */
 export function converted(value: Value, type: GoType): Value {
-  if (type === rawValueType) return value
+  if (type === rawValueType || (type === stringType && typeof value === 'string')) return value
   if (type === anyType) return unwrapped(value)
   const content = unwrapped(value) ?? value
   if (content === undefined) {

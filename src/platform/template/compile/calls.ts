@@ -34,13 +34,17 @@ export interface Call {
   readonly isPiped: boolean
 }
 
+/** This many characters or items cost one step of the budget. */
+export const sizePerStep = 4
+
 /** Compiles the call of a template function. */
 export function compileFunctionCall(callee: GoFunction, call: Call): Apply {
   const problem = countProblem(callee, call)
   if (problem !== undefined) return failing(problem)
   if (call.name === 'and' || call.name === 'or') return firstWithTruth(call.name === 'or', call)
   if (call.name === 'call') return rejectedCall(call)
-  return invocation({ ...callee, call: (_, values, run) => callee.call(values, run) }, call)
+  const { parameters, call: apply } = callee
+  return invocation({ parameters, call: (_, values, run) => apply(values, run) }, call)
 }
 
 /** Compiles the call of a method. */
@@ -58,19 +62,21 @@ function countProblem({ parameters, isVariadic }: Signature, { name, args, isPip
   return `wrong number of args for ${name}: want ${numbers}`
 }
 
-function invocation(callee: GoMethod, { name, site, args, isPiped }: Call): Invoke {
-  const { parameters } = callee
-  const typeAt = (index: number): GoType => parameters[Math.min(index, parameters.length - 1)] as GoType
+function invocation({ parameters, call }: GoMethod, { name, site, args, isPiped }: Call): Invoke {
+  // The last parameter of a variadic function takes all further arguments.
+  const types = Array.from({ length: args.length + Number(isPiped) }, (_, i) => parameters[i] ?? parameters.at(-1))
   return (run, dot, piped, owner) => {
-    const values: Value[] = []
-    for (let i = 0; i < args.length; i++) values.push((args[i] as Argument)(run, dot, typeAt(i)))
-    if (isPiped) values.push(converted(piped, typeAt(args.length)))
+    const values = new Array<Value>(types.length)
+    let size = sizeOf(owner)
+    for (let i = 0; i < types.length; i++) {
+      const type = types[i] as GoType
+      values[i] = i < args.length ? (args[i] as Argument)(run, dot, type) : converted(piped, type)
+      size += sizeOf(values[i])
+    }
     try {
-      let work = workFor(owner)
-      for (let i = 0; i < values.length; i++) work += workFor(values[i])
-      run.spend(work)
-      const result = callee.call(owner, values, run)
-      if (typeof result === 'string') run.spend(workFor(result))
+      run.spend(size / sizePerStep)
+      const result = call(owner, values, run)
+      if (typeof result === 'string') run.spend(result.length / sizePerStep)
       return result
     } catch (error) {
       run.site = site
@@ -80,11 +86,10 @@ function invocation(callee: GoMethod, { name, site, args, isPiped }: Call): Invo
   }
 }
 
-/** Four characters or items count as one step. */
-function workFor(value: Value): number {
-  if (typeof value === 'string') return value.length / 4
-  if (value instanceof Slice) return value.items.length / 4
-  return value instanceof GoMap ? value.entries.size / 4 : 0
+function sizeOf(value: Value): number {
+  if (typeof value !== 'object') return typeof value === 'string' ? value.length : 0
+  if (value instanceof Slice) return value.items.length
+  return value instanceof GoMap ? value.entries.size : 0
 }
 
 /** `and` and `or` return the argument that decides, and do not evaluate the following ones. */

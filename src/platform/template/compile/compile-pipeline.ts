@@ -67,7 +67,7 @@ function compileArgument(expression: Expression, bindings: Bindings): Argument {
 function compileValue(expression: Expression, bindings: Bindings): Evaluate {
   switch (expression.kind) {
     case 'dot':
-      return reaching(expression, (_, dot) => dot)
+      return compileDot(expression)
     case 'constant':
       return reaching(expression, () => constantAsAny(expression))
     case 'variable':
@@ -84,6 +84,8 @@ function compileValue(expression: Expression, bindings: Bindings): Evaluate {
 /** Compiles a path without its last name, which is the only one that can have arguments. */
 function compileReceiver(path: Path, bindings: Bindings): Evaluate {
   const { origin } = path
+  // The most frequent case: `.Name`.
+  if (origin.kind === 'dot' && path.names.length === 1) return compileDot(path)
   const members = path.names.slice(0, -1).map((name) => compileMember((_, value) => value, bareCall(name, path)))
   let start: Evaluate | undefined
   if (origin.kind === 'variable') start = compileVariable(origin.name, bindings.scope)
@@ -93,6 +95,13 @@ function compileReceiver(path: Path, bindings: Bindings): Evaluate {
     let value = start === undefined ? dot : start(run, dot)
     for (let i = 0; i < members.length; i++) value = (members[i] as Apply)(run, value)
     return value
+  }
+}
+
+function compileDot(site: Site): Evaluate {
+  return (run, dot) => {
+    run.site = site
+    return dot
   }
 }
 

@@ -10,6 +10,9 @@ import { estimateSize } from '../../../model/matchers/regexp-size.ts'
 /** The maximum number of patterns that each of the two functions keeps. */
 const maxPatterns = 256
 
+/** V8 copies so short a part of a string. A longer one could keep a whole request in memory. */
+const maxRememberedLength = 12
+
 /** Matching one character against this many instructions of a compiled pattern costs as much as one evaluation step. */
 const instructionsPerStep = 16
 
@@ -24,7 +27,7 @@ interface Compiled<T> {
 
 /** Returns the functions match and reReplaceAll, which cache compiled patterns. */
 export function regexpFunctions(): Readonly<Record<string, GoFunction>> {
-  const searches = new PatternCache(compileSearch)
+  const searches = new PatternCache((source) => rememberingLast(compileSearch(source)))
   const replacements = new PatternCache(compileReplacement)
   return {
     match: {
@@ -43,6 +46,16 @@ export function regexpFunctions(): Readonly<Record<string, GoFunction>> {
         return withReplacements(text as string, matches, replacement as string)
       },
     },
+  }
+}
+
+/** The alerts of a group mostly have the same value, such as their severity, so a loop tests one text many times. */
+function rememberingLast(test: (text: string) => boolean): (text: string) => boolean {
+  let last: { readonly text: string; readonly result: boolean } | undefined
+  return (text) => {
+    if (text.length > maxRememberedLength) return test(text)
+    if (last?.text !== text) last = { text, result: test(text) }
+    return last.result
   }
 }
 

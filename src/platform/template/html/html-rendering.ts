@@ -2,6 +2,7 @@
 // value for the place that this text has reached. Values are never scanned, so they cannot change that place.
 
 import type { Value } from '../../../formats/go/value/value.ts'
+import { sizePerStep } from '../compile/calls.ts'
 import { type Environment, type Perform, Rendering } from '../compile/rendering.ts'
 import type { Print, Statement, Text, Tree } from '../syntax/tree.ts'
 import type { DocumentPosition, TextStep } from './document-position.ts'
@@ -100,9 +101,9 @@ export class HtmlRendering extends Rendering {
     let input = value
     let text = ''
     for (let i = 0; i < escapers.length; i++) {
-      this.spend(1 + (typeof input === 'string' ? input.length / 4 : 0))
+      this.spend(1 + (typeof input === 'string' ? input.length / sizePerStep : 0))
       text = (escapers[i] as Escaper)(input, this)
-      this.spend(text.length / 4)
+      this.spend(text.length / sizePerStep)
       input = text
     }
     return text

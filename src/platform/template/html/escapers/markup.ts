@@ -45,8 +45,8 @@ function withoutTags(value: Value): string {
 
 /** If the text comes from trusted HTML, its references are kept: `&amp;` does not become `&amp;amp;`. */
 function withReferences(text: string, characters: RegExp, origin: Value): string {
-  // Most labels have nothing to escape, and searching is faster than replacing.
-  if (text.search(characters) < 0) return text
+  // Most labels have nothing to escape, and testing is faster than replacing. Both leave lastIndex at 0 in the end.
+  if (!characters.test(text)) return text
   return text.replace(characters, (character) => {
     if (character === '&' && isTrustedAs(htmlType, origin)) return character
     return (

@@ -66,19 +66,17 @@ export class PeerFinder {
   readonly #addresses = new Map<HostPort, readonly string[]>()
   /** The peers whose names were looked up, and have never had an address. */
   readonly #unresolved = new Set<HostPort>()
-  readonly #timers: readonly Timer[]
+  readonly #timers: Timer[]
+  /** Whether the pings still have to be started. A server that never has a peer need not wake up for them. */
+  #awaitsFirstLoss: boolean
 
   constructor(options: PeerFinderOptions) {
     const { clock, reconnectInterval } = options
     this.#options = options
+    this.#awaitsFirstLoss = reconnectInterval > 0
     this.#timers = [
       every(clock, refreshInterval, () => void this.#refresh()),
-      ...(reconnectInterval > 0
-        ? [
-            every(clock, pingInterval, () => void this.#pingLost()),
-            every(clock, reconnectInterval, () => void this.#reconnect()),
-          ]
-        : []),
+      ...(reconnectInterval > 0 ? [every(clock, reconnectInterval, () => void this.#reconnect())] : []),
     ]
   }
 
@@ -104,7 +102,10 @@ export class PeerFinder {
 
   /** @param isGone true if the member has announced that it leaves */
   memberLeft({ ip, port, name }: PeerAddress, isGone = false): void {
-    this.#lost.set(addressText({ ip, port }), { ip, port, name, isGone, since: this.#options.clock.now() })
+    const { clock } = this.#options
+    this.#lost.set(addressText({ ip, port }), { ip, port, name, isGone, since: clock.now() })
+    if (this.#awaitsFirstLoss) this.#timers.push(every(clock, pingInterval, () => void this.#pingLost()))
+    this.#awaitsFirstLoss = false
   }
 
   /** Joins all peers. If a peer cannot be found or does not answer yet, tries again for `startPatience`. */
@@ -128,6 +129,7 @@ export class PeerFinder {
   }
 
   stop(): void {
+    this.#awaitsFirstLoss = false
     for (const timer of this.#timers) timer.cancel()
   }
 

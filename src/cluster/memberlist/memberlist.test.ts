@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { VirtualNetwork } from '../../../test/support/cluster/virtual-network.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { randomNumbers } from '../../../test/support/random.ts'
@@ -141,4 +141,18 @@ test('an invalid packet is reported, and has no effect', async () => {
     'ProtocolError: a packet cannot have messages of type 6',
   ])
   expect(names()).toBe('a')
+})
+
+test('a member sets no timers while it is alone, and then gossips with whoever joins', async () => {
+  const cluster = new TestCluster()
+  const setTimer = vi.spyOn(cluster.clock, 'at')
+  const a = await cluster.start('a')
+  await cluster.clock.advance(minute)
+  expect(setTimer).not.toHaveBeenCalled()
+
+  const b = await cluster.start('b')
+  await b.list.join(a.address)
+  a.list.broadcast(Buffer.from('news'))
+  await cluster.clock.advance(second)
+  expect(b.words).toContain('news')
 })

@@ -86,7 +86,7 @@ export class Memberlist implements AsyncDisposable {
   /** Messages about members. They are sent before all others, because a member that is not known receives nothing. */
   readonly #membership = new BroadcastQueue()
   readonly #messages = new BroadcastQueue()
-  readonly #timers: Timer[] = []
+  #timers: readonly Timer[] | undefined
   readonly #streams: Streams
   #isClosed = false
 
@@ -103,7 +103,7 @@ export class Memberlist implements AsyncDisposable {
   }
 
   private constructor(options: MemberlistOptions, transport: Transport) {
-    const { clock, random, self, probeInterval, probeTimeout, gossipInterval, pushPullInterval, onEvent } = options
+    const { clock, random, self, probeInterval, probeTimeout, onEvent } = options
     this.#options = options
     this.#transport = transport
     this.#streams = new Streams({
@@ -121,7 +121,10 @@ export class Memberlist implements AsyncDisposable {
       broadcast: (name, message) =>
         this.#membership.add(message, { subject: name, transmissions: this.#transmissions(membershipTransmissions) }),
       onEvent: (event) => {
-        if (event.type === 'joined') this.#detector.forgetProblems(event.member.name)
+        if (event.type === 'joined') {
+          this.#detector.forgetProblems(event.member.name)
+          this.#startRounds()
+        }
         onEvent(event)
       },
       ...(options.onAlive && { onAlive: options.onAlive }),
@@ -138,11 +141,6 @@ export class Memberlist implements AsyncDisposable {
       onPacketsLost: options.onPacketsLost ?? (() => undefined),
     })
     this.#table.announce()
-    this.#detector.start()
-    this.#timers.push(
-      ...regularly(clock, gossipInterval, () => this.#gossip()),
-      ...regularly(clock, pushPullInterval, () => void this.#exchangeWithRandomMember()),
-    )
   }
 
   get self(): Member {
@@ -235,7 +233,7 @@ export class Memberlist implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#isClosed = true
-    for (const timer of this.#timers) timer.cancel()
+    for (const timer of this.#timers ?? []) timer.cancel()
     this.#detector.stop()
     this.#table.close()
     this.#streams.close()
@@ -282,6 +280,17 @@ export class Memberlist implements AsyncDisposable {
       default:
         throw new ProtocolError(`a packet cannot have messages of type ${type}`)
     }
+  }
+
+  /** Probes and gossip begin when the first member joins. Most servers have none, and need not wake up for them. */
+  #startRounds(): void {
+    if (this.#timers !== undefined || this.#isClosed) return
+    const { clock, gossipInterval, pushPullInterval } = this.#options
+    this.#detector.start()
+    this.#timers = [
+      ...regularly(clock, gossipInterval, () => this.#gossip()),
+      ...regularly(clock, pushPullInterval, () => void this.#exchangeWithRandomMember()),
+    ]
   }
 
   /**

@@ -26,8 +26,8 @@ describe('the import table', () => {
   })
 
   test('has no row without a folder', () => {
-    const stations = new Set(sourceFiles(sources).map((file) => file.replace(/\.tsx?$/, '').split('/')[0]))
-    expect([...table.keys()].filter((row) => !stations.has(row))).toEqual([])
+    const folders = new Set(sourceFiles(sources).map((file) => file.replace(/\.tsx?$/, '').split('/')[0]))
+    expect([...table.keys()].filter((row) => !folders.has(row))).toEqual([])
   })
 
   test('has at most ten folders, each of which imports only those before it', () => {
@@ -181,7 +181,7 @@ describe('the style', () => {
     expect(placesOf(time, sources, readersOfTime)).toEqual([])
   })
 
-  test('only the event-loop room yields to the event loop', () => {
+  test('only the event-loop folder yields to the event loop', () => {
     const yields = /\bsetImmediate\b|\bprocess\.nextTick\b|\bqueueMicrotask\b|node:timers/
     expect(placesOf(yields, sources, yieldingFiles)).toEqual([])
   })

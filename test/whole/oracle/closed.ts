@@ -1,5 +1,5 @@
-// Invariant 4. With `send_resolved`, whoever was sent a firing alert is sent its end, and the incident of a group or a
-// digest is closed.
+// With `send_resolved`, whoever was sent a firing alert is sent its end, and the incident of a group or a digest is
+// closed.
 
 import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { stepReceivers, teams } from '../scenario.ts'

@@ -1,6 +1,6 @@
-// Invariant 2. No message calls an alert firing that was known to be resolved, or the reverse, and none has an alert
-// that a flush would suppress. The retry of a group follows its next flush. A fallback is notified only of what its
-// receiver has not accepted.
+// No message calls an alert firing that was known to be resolved, or the reverse, and none has an alert that a flush
+// would suppress. The retry of a group follows its next flush. A fallback is notified only of what its receiver has not
+// accepted.
 
 import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { missingHeartbeat, stepReceivers, teams } from '../scenario.ts'

@@ -1,5 +1,5 @@
-// Invariant 13. No message calls an alert resolved while its fault lasts, unless Alertmanager would have timed the
-// alert out too. Only scenarios with a model of Prometheus know the faults.
+// No message calls an alert resolved while its fault lasts, unless Alertmanager would have timed the alert out too.
+// Only scenarios with a model of Prometheus know the faults.
 
 import { maxUnconfirmedTime } from '../../../src/model/longest-waits.ts'
 import type { Message, TraceEvent } from '../trace.ts'

@@ -1,6 +1,5 @@
-// Invariant 1. An alert that fires, is routed to an integration and is not suppressed is named in a message that this
-// integration or its fallback has accepted, within the bound that the configuration implies. Otherwise it is a dead
-// letter.
+// An alert that fires, is routed to an integration and is not suppressed is named in a message that this integration or
+// its fallback has accepted, within the bound that the configuration implies. Otherwise it is a dead letter.
 
 import { originalName, type Setup } from '../scenario.ts'
 import type { Message, Trace } from '../trace.ts'

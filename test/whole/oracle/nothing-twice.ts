@@ -1,4 +1,4 @@
-// Invariant 3. Nothing is sent twice, except the repeats that the guarantees promise, and their numbered exceptions.
+// Nothing is sent twice, except the repeats that the guarantees promise, and their numbered exceptions.
 
 import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { missingHeartbeat, type Setup, teams } from '../scenario.ts'

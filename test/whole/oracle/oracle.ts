@@ -70,7 +70,7 @@ export function judge(trace: Trace): Judgement {
   return { violations, allowances: [...evidence.used] }
 }
 
-/** Invariant 5: compares the traces of a scenario with and without its reads. */
+/** Compares the traces of a scenario with and without its reads. */
 export function judgeReads(trace: Trace, withoutReads: Trace): readonly Violation[] {
   const [lines = [], expected = []] = [trace, withoutReads].map((each) =>
     each.messages.map((message) => describeMessage(message, each)).sort(),

@@ -1,5 +1,5 @@
-// Invariants 10 and 11. The route's receiver is tried before any step, also for a repeat and after an acknowledgement
-// or a long suppression. No step is woken for an alert that has resolved or was answered, not even by a retry.
+// The route's receiver is tried before any step, also for a repeat and after an acknowledgement or a long suppression.
+// No step is woken for an alert that has resolved or was answered, not even by a retry.
 
 import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { stepReceivers, teams } from '../scenario.ts'

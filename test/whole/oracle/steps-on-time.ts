@@ -1,5 +1,5 @@
-// Invariant 9. A step is paged when its group has had unanswered alerts for `after`, whichever they were, and not
-// earlier. No alert waits longer than `after` itself.
+// A step is paged when its group has had unanswered alerts for `after`, whichever they were, and not earlier. No alert
+// waits longer than `after` itself.
 
 import { maxHeadStart, retryInterval } from '../../../src/model/longest-waits.ts'
 import type { Receiver, Setup } from '../scenario.ts'
@@ -179,12 +179,14 @@ function* findLate(evidence: Evidence, wait: Wait): Generator<string> {
 }
 
 function headStart(evidence: Evidence, from: string, dueAt: number): number {
-  const isUnderWay = ({ endpoint, at, answer, isDigest, isFallback }: Message) =>
-    (receiverOf(endpoint) === from || isFallback) &&
-    (answer !== 200 || isDigest) &&
-    at <= dueAt + 1000 &&
-    at > dueAt - retryInterval
-  return evidence.trace.messages.some(isUnderWay) ? maxHeadStart : 0
+  // A flush also waits for its resolutions to former members of a step's rota.
+  const isOfFlush = ({ endpoint, isFallback, escalatedFrom, person, firing }: Message) =>
+    receiverOf(endpoint) === from ||
+    isFallback ||
+    (escalatedFrom === from && person !== undefined && firing.length === 0)
+  const isUnderWay = ({ at, answer, isDigest }: Message) =>
+    (answer !== 200 || isDigest) && at <= dueAt + 1000 && at > dueAt - retryInterval
+  return evidence.trace.messages.some((each) => isUnderWay(each) && isOfFlush(each)) ? maxHeadStart : 0
 }
 
 /**

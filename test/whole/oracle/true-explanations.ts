@@ -1,5 +1,5 @@
-// Invariant 8. Each statement of an explanation is compared with what the clients have done and the receivers have
-// seen. Only "not known" needs no evidence.
+// Each statement of an explanation is compared with what the clients have done and the receivers have seen. Only "not
+// known" needs no evidence.
 
 import { maxHeadStart, retryInterval } from '../../../src/model/longest-waits.ts'
 import { hasRotas } from '../scenario.ts'

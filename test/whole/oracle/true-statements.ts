@@ -1,5 +1,5 @@
-// Invariant 8 for the rest of what Tocsin says about notifications: the countdown of a group, the page of a link, and
-// the history.
+// Checks what Tocsin says about notifications outside of explanations: the countdown of a group, the page of a link,
+// and the history.
 
 import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { teams } from '../scenario.ts'
@@ -123,7 +123,7 @@ function pageFault(evidence: Evidence, { askedAt, member, alerts, notified }: Li
   return missing && `leaves out ${evidence.describe(missing)}`
 }
 
-/** Invariant 11: the page offers the alerts of the message that have fired ever since. */
+/** The page offers the alerts of the message that have fired ever since. */
 function offerFault(evidence: Evidence, { askedAt, member, message, alerts }: LinkPage): string | undefined {
   const { at, confirmedAt = askedAt, firing } = message
   if (confirmedAt + evidence.lag >= askedAt || evidence.hasLostDisk(at, askedAt)) return undefined

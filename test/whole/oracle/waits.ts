@@ -1,5 +1,5 @@
-// How long a group has been unanswered by invariant 9: at least, and at most. The two differ where the trace leaves a
-// flush or a dip open.
+// How long a group has been unanswered, for its escalation steps: at least, and at most. The two differ where the trace
+// leaves a flush or a dip open.
 
 import { areGrouped, routesOf, stepsOf, wayOf } from './answers.ts'
 import type { Evidence } from './evidence.ts'

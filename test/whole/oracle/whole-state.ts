@@ -1,5 +1,5 @@
-// Invariants 6 and 7. Nothing that has ended comes back, nothing that was confirmed is lost, and a member that is ready
-// has all of its state.
+// Nothing that has ended comes back, nothing that was confirmed is lost, and a member that is ready has all of its
+// state.
 
 import type { Evidence } from './evidence.ts'
 

@@ -66,7 +66,10 @@ async function failureWith({ file, sound, broken, test, failure }: Mutation): Pr
     await child.exited
     return child.output()
   }
-  process.stderr.write(await run('vite', 'build', '--config=vite.server.config.ts', '--logLevel=error'))
+  // The mutated files run in the disk thread, which has a bundle of its own.
+  process.stderr.write(
+    await run('vite', 'build', '--config=vite.server.config.ts', '--logLevel=error', '--mode=disk-worker'),
+  )
   return failure.exec(await run('vitest', 'run', 'test/system/crash-states/crash-states.test.ts', '-t', test))?.[0]
 }
 

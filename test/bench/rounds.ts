@@ -1,4 +1,4 @@
-// Runs a scenario against each server in turn. Each round has new processes and new data directories.
+// Runs a scenario against each server. Each round has new processes and new data directories.
 
 import type { RouterKind } from '../support/processes/alert-router.ts'
 import type { MeasureResult, ScenarioResult } from './result.ts'
@@ -26,24 +26,26 @@ export async function runScenario(
   const faults: string[] = []
   const loopDelays: number[] = []
   const peakMemory: Partial<Record<RouterKind, number>> = {}
-  for (let round = 1; round <= rounds; round++) {
-    for (const [kind, program] of programs) {
-      const begun = performance.now()
-      const name = `${scenario.name} ${kind} ${round}/${rounds}`
-      interrupted.throwIfAborted()
-      await using stage = new Stage({ kind, form, program })
-      stage.disposeOnAbort(interrupted)
-      try {
-        const done = await scenario.round(stage)
-        figures.set(kind, [...(figures.get(kind) ?? []), done.figures])
-        faults.push(...done.faults.map((fault) => `${name}: ${fault}`))
-        if (stage.loopDelays.length > 0) loopDelays.push(Math.max(...stage.loopDelays))
-        if (stage.peakMemory > 0) peakMemory[kind] = Math.max(peakMemory[kind] ?? 0, stage.peakMemory)
-        progress(`${name}: ${inShort(done.figures)} (${((performance.now() - begun) / 1000).toFixed(1)} s)`)
-      } catch (error) {
-        faults.push(`${name}: ${(error as Error).message}`)
-      }
+  const runRound = async (round: number, [kind, program]: [RouterKind, readonly string[]]): Promise<void> => {
+    const begun = performance.now()
+    const name = `${scenario.name} ${kind} ${round}/${rounds}`
+    interrupted.throwIfAborted()
+    await using stage = new Stage({ kind, form, program, progress: (line) => progress(`${name}: ${line}`) })
+    stage.disposeOnAbort(interrupted)
+    try {
+      const done = await scenario.round(stage)
+      figures.set(kind, [...(figures.get(kind) ?? []), done.figures])
+      faults.push(...done.faults.map((fault) => `${name}: ${fault}`))
+      if (stage.loopDelays.length > 0) loopDelays.push(Math.max(...stage.loopDelays))
+      if (stage.peakMemory > 0) peakMemory[kind] = Math.max(peakMemory[kind] ?? 0, stage.peakMemory)
+      progress(`${name}: ${inShort(done.figures)} (${((performance.now() - begun) / 1000).toFixed(1)} s)`)
+    } catch (error) {
+      faults.push(`${name}: ${(error as Error).message}`)
     }
+  }
+  for (let round = 1; round <= rounds; round++) {
+    if (scenario.isConcurrent) await Promise.all([...programs].map((each) => runRound(round, each)))
+    else for (const each of programs) await runRound(round, each)
   }
   for (const fault of faults) progress(`FAULT ${fault}`)
   return {

@@ -55,6 +55,8 @@ export interface Scenario {
   readonly measures: (form: Form) => readonly Measure[]
   /** Limits the number of rounds, if one takes long. */
   readonly maxRounds?: number
+  /** Whether the servers run at the same time. This suits a long scenario in which they mostly wait. */
+  readonly isConcurrent?: boolean
   /** Runs one round against a server of `stage.kind`. */
   readonly round: (stage: Stage) => Promise<Round>
 }
@@ -68,6 +70,7 @@ export interface ScenarioSource<Size, Prepared> {
   readonly title: string
   readonly sizes: Readonly<Record<Form, Size>>
   readonly maxRounds?: number
+  readonly isConcurrent?: boolean
   measures(size: Size): readonly Measure[]
   /** Starts servers and prepares requests. This is not measured. */
   prepare(stage: Stage, size: Size): Promise<Prepared>
@@ -77,10 +80,11 @@ export interface ScenarioSource<Size, Prepared> {
 }
 
 export function defineScenario<Size, Prepared>(source: ScenarioSource<Size, Prepared>): Scenario {
-  const { name, title, sizes, maxRounds } = source
+  const { name, title, sizes, maxRounds, isConcurrent = false } = source
   return {
     name,
     title,
+    isConcurrent,
     ...(maxRounds === undefined ? {} : { maxRounds }),
     measures: (form) => source.measures(sizes[form]),
     async round(stage) {

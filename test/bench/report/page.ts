@@ -63,7 +63,7 @@ It stores each alert before it responds (with an fsync once a second), and keeps
 
 ## An ordinary installation
 
-\`day\` plays two hours of an ordinary day within a minute: 1,000 alerts are resent, replaced, sent and listed, with 80 routes and 50 silences. Its CPU time is per simulated minute.
+\`day\` runs at its real pace, for both servers at once, with gossip on but without peers: 1,000 alerts are resent, replaced, sent and listed, with 80 routes and 50 silences. Ten minutes warm up, twenty are measured, and in five more the only requests are scrapes. Anonymous memory does not depend on the kernel's file cache.
 The other rows measure a start with an empty data directory, and the first work after it, before V8 has compiled the code.
 
 ${table(ordinary)}

@@ -8,6 +8,8 @@ const ticksPerSecond = 100
 /** In bytes. */
 export interface MemoryFigures {
   readonly resident: number
+  /** The part of `resident` that no file backs. It does not depend on the kernel's file cache. */
+  readonly anonymous: number
   /** The highest resident size so far. */
   readonly peak: number
 }
@@ -42,13 +44,15 @@ export class CpuMeter {
 
 export function memory(pid: number): MemoryFigures {
   let resident = 0
+  let anonymous = 0
   let peak = 0
   for (const each of processTree(pid)) {
     const status = read(`/proc/${each}/status`)
     resident += kilobytes(status, 'VmRSS') * 1024
+    anonymous += kilobytes(status, 'RssAnon') * 1024
     peak += kilobytes(status, 'VmHWM') * 1024
   }
-  return { resident, peak }
+  return { resident, anonymous, peak }
 }
 
 function processTree(root: number): readonly number[] {

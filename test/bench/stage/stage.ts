@@ -22,18 +22,18 @@ export interface StageOptions {
   readonly form: Form
   /** The command that starts a server of this kind. */
   readonly program: readonly string[]
+  /** Shows how far a long scenario has come. */
+  readonly progress?: (line: string) => void
 }
 
-/**
- * Node.js reports the time between two runs of a timer with this interval, in milliseconds. The delay is what exceeds
- * the interval.
- */
-const samplingInterval = 10
+/** The lag that Tocsin reports for an idle event loop, in milliseconds. Stalls below 100 ms can be missed. */
+const idleLag = 10
 
 export class Stage implements AsyncDisposable {
   readonly kind: RouterKind
   readonly form: Form
   readonly program: readonly string[]
+  readonly progress: (line: string) => void
   /** The 99th percentiles of the delay of Tocsin's event loop in milliseconds, for each server and measured period. */
   readonly loopDelays: number[] = []
   readonly #closing = new AsyncDisposableStack()
@@ -42,10 +42,11 @@ export class Stage implements AsyncDisposable {
   #directories = 0
   #peakMemory = 0
 
-  constructor({ kind, form, program }: StageOptions) {
+  constructor({ kind, form, program, progress = () => {} }: StageOptions) {
     this.kind = kind
     this.form = form
     this.program = program
+    this.progress = progress
   }
 
   /** Starts a server. With the `directory` of an earlier one, it has the data of that one. */
@@ -130,7 +131,7 @@ export class Stage implements AsyncDisposable {
     const delays: number[] = []
     for (const server of this.#servers) {
       const seconds = await server.metric('nodejs_eventloop_lag_p99_seconds').catch(() => undefined)
-      if (seconds !== undefined && Number.isFinite(seconds)) delays.push(Math.max(0, seconds * 1000 - samplingInterval))
+      if (seconds !== undefined && Number.isFinite(seconds)) delays.push(Math.max(0, seconds * 1000 - idleLag))
     }
     return delays
   }

@@ -10,8 +10,8 @@ import type { Evaluate, Perform } from './rendering.ts'
 import { compileTargets } from './variables.ts'
 
 interface Context extends Bindings {
-  /** Returns the part of an action's pipeline that computes the value for `Rendering.writeValue`. By default, all. */
-  readonly valuePart?: (pipeline: Pipeline) => Pipeline
+  /** Compiles an action's pipeline into what `Rendering.writeValue` needs, if that is not simply its result. */
+  readonly compileValue?: (pipeline: Pipeline, compile: (pipeline: Pipeline) => Evaluate) => Evaluate
   /** Adds a check to a branch of a block. `alternative` is the block's other branch. */
   readonly checkBranch?: (branch: Perform, alternative: readonly Statement[]) => Perform
 }
@@ -75,7 +75,8 @@ function compileStatement(statement: Statement, context: Context): Perform {
 function compilePrint(action: Print, context: Context): Perform {
   const { pipeline } = action
   const prints = pipeline.targets.length === 0
-  const evaluate = compilePipeline((prints && context.valuePart?.(pipeline)) || pipeline, context)
+  const compile = (part: Pipeline): Evaluate => compilePipeline(part, context)
+  const evaluate = prints && context.compileValue ? context.compileValue(pipeline, compile) : compile(pipeline)
   return (run, dot) => {
     const value = evaluate(run, dot)
     if (!prints) return

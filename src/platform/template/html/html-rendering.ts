@@ -3,11 +3,11 @@
 
 import type { Value } from '../../../formats/go/value/value.ts'
 import { sizePerStep } from '../compile/calls.ts'
-import { type Environment, type Perform, Rendering } from '../compile/rendering.ts'
-import type { Print, Statement, Text, Tree } from '../syntax/tree.ts'
+import { type Environment, type Evaluate, type Perform, Rendering } from '../compile/rendering.ts'
+import type { Pipeline, Print, Statement, Text, Tree } from '../syntax/tree.ts'
 import type { DocumentPosition, TextStep } from './document-position.ts'
 import type { Escaper } from './escapers/escaper.ts'
-import { escapingFunction, withExplicitEscaping } from './escapers/explicit-escaping.ts'
+import { compileUnescaped, escapingFunction, withExplicitEscaping } from './escapers/explicit-escaping.ts'
 import { HtmlMistake } from './scan-html.ts'
 import type { ScanState } from './scan-state.ts'
 
@@ -25,6 +25,11 @@ export class HtmlRendering extends Rendering {
   constructor(tree: Tree, environment: Environment, start: DocumentPosition) {
     super(tree, environment)
     this.#position = start
+  }
+
+  /** Compiles the pipeline of an action, so that `writeValue` can escape its result. */
+  static compileValue(pipeline: Pipeline, compile: (pipeline: Pipeline) => Evaluate): Evaluate {
+    return compileUnescaped(pipeline, compile, (run) => (run as HtmlRendering).#position.afterValue().escapers)
   }
 
   /**

@@ -62,6 +62,9 @@ test.each([
   ['<td bgcolor={{ if 0 }}red{{ end }} {{ if 1 }}align=center{{ end }}>', '<td bgcolor= "" align=center>'],
   ['<td bgcolor={{ if 0 }}red{{ end }}>', '<td bgcolor=>'],
   ['<td id={{ safeHtml "<br>" }} title="{{ "a b" }}">', '<td id="" title="a b">'],
+  ['<td id={{ if 0 }}a{{ end }} data-{{ "b" }}="c">', '<td id="" data-b="c">'],
+  ['<td id={{ if 1 }} row-{{ "b" }}{{ end }}>', '<td id= row-b>'],
+  ['<td id= data-{{ "b" }}>', '<td id= data-b>'],
   ['<td bgcolor = red align=center>', '<td bgcolor = red align=center>'],
   ['<td {{ if 0 }}title{{ end }}="{{ "a b" }}">', '<td  ZgotmplZ="a b">'],
 ])('a branch may leave out the value or the name of an attribute: %s', (text, expected) => {
@@ -91,6 +94,23 @@ test.each([
   '{{ if 1 }}<!-- a{{ else }}<!-- b{{ end }}--><td id="a">',
 ])('a branch may leave open what the other one leaves open too: %s', (text) => {
   expect(render(text)).toBe('<td id="a">')
+})
+
+test.each([
+  ['"@"', '"#ZgotmplZ"'],
+  ['"Arial" "@"', '"Arial" "#ZgotmplZ"'],
+  ['"a{{ 1 }}" "@"', '"a1" "db\\3aup"'],
+  ['url(a{{ if 1 }}b{{ end }}) "@"', 'url(ab) "db\\3aup"'],
+  ['"a{{ 1 }}" url(@) "@"', '"a1" url(#ZgotmplZ) "db\\3aup"'],
+  ['"a{{ 1 }}"</style><style>"@"', '"a1"</style><style>"#ZgotmplZ"'],
+])('a CSS string may have a colon if an action has interrupted an earlier one: %s', (css, expected) => {
+  expect(render(`<style>${css.replaceAll('@', '{{ "db:up" }}')}</style>`)).toBe(`<style>${expected}</style>`)
+})
+
+test('a final html that replaces an escaper only evaluates the piped value', () => {
+  expect(render('{{ "<" | html .Nope }}')).toBe('&lt;')
+  expect(render('{{ ($x := "a") | html "b" }}{{ $x }}')).toBe('aa')
+  expect(render('<script>{{ ($x := "a") | html "b" }},{{ $x }}</script>')).toBe('<script>"ba","a"</script>')
 })
 
 test('a failed rendering does not affect the next one', () => {

@@ -7,7 +7,6 @@ import { templateCompiler } from '../compile/template-compiler.ts'
 import { lazyRouteLabels } from '../route-labels.ts'
 import type { TemplateSet } from '../template-set.ts'
 import { DocumentPosition } from './document-position.ts'
-import { withoutFinalEscaping } from './escapers/explicit-escaping.ts'
 import { HtmlRendering } from './html-rendering.ts'
 
 type Limits = Pick<Environment, 'now' | 'budget'>
@@ -22,7 +21,7 @@ export class HtmlTemplates {
     this.#set = set
     this.#compile = templateCompiler({
       functions: set.functions,
-      valuePart: withoutFinalEscaping,
+      compileValue: HtmlRendering.compileValue,
       checkBranch: HtmlRendering.checkBranch,
     })
   }

@@ -49,6 +49,7 @@ export function scanHtml(text: string, start: ScanState): Scan {
     state = segment.state
     index += segment.source.length
   }
+  if (state.url !== 'empty') state = { ...state, carriedUrl: state.url }
   const output = parts.join('')
   // Most texts do not change, and then need no second copy.
   return { output: output === text ? text : output, state, lastOpening }

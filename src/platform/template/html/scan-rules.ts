@@ -59,6 +59,7 @@ const markupRules: readonly Rule[] = [
 
   // If `bgcolor={{ if … }}red{{ end }} align="…"` has no colour, a browser would take the next attribute as the value.
   ['equals', new RegExp(`(?=${spaces.source}${nextAttribute.source})`), 'tag', '""'],
+  ['equals', /^(?=[ \t\n\f\r]+(?:data|aria)-[-\w]*$)/, 'tag', '""'], // before `data-{{ .Name }}="…"`
   ['equals and space', nextAttribute, 'tag', '"" '],
   [beforeValue, spaces, 'equals and space'],
   [beforeValue, /["']?/, (quote, { valueMode }) => ({ mode: valueMode, quote })],
@@ -112,7 +113,7 @@ const inCssLiteral: readonly Mode[] = ['css string', 'css url']
 
 const cssRules: readonly Rule[] = [
   [['css', ...inCssLiteral], endTag, endElement],
-  ['css', /["']/, (closer) => ({ mode: 'css string', closer })],
+  ['css', /["']/, (closer, { carriedUrl }) => ({ mode: 'css string', closer, url: carriedUrl })],
   ['css', /(?<![-\w\x80-\uffff])url[ \t\n\f\r]*\([ \t\n\f\r]*["']?/, startCssUrl],
   [inCssLiteral, /["') \t\n\f\r]/, endCssLiteral],
   [inCssLiteral, /\\$/, danglingBackslash],

@@ -20,6 +20,11 @@ export interface ScanState {
   readonly closer: string
   /** How far the template's own text has written the current URL. A fragment counts as a query. */
   readonly url: 'empty' | 'path' | 'query'
+  /**
+   * The `url` with which a string in CSS begins. As in Alertmanager, it continues from the last string or URL that an
+   * action interrupted: after `"Team {{ .A }}"`, the value in `"{{ .B }}"` may contain a colon.
+   */
+  readonly carriedUrl: ScanState['url']
   /** Whether a slash in a script would divide. Otherwise, it begins a regular expression. */
   readonly followsOperand: boolean
   /** What is open within a script's template literals: `$` for each substitution, and `{` for each other brace. */
@@ -34,6 +39,7 @@ export const inText: ScanState = {
   quote: undefined,
   closer: '',
   url: 'empty',
+  carriedUrl: 'empty',
   followsOperand: false,
   braces: '',
 }

@@ -2,7 +2,8 @@
 // twice, the function takes the place of the escaper that has the same job.
 
 import { sprint } from '../../../../formats/go/format/printf.ts'
-import type { Slice, Value } from '../../../../formats/go/value/value.ts'
+import { Slice, type Value } from '../../../../formats/go/value/value.ts'
+import type { Evaluate, Rendering } from '../../compile/rendering.ts'
 import { escapeHtml, queryEscape, textOfAll } from '../../functions/escaping.ts'
 import { printed } from '../../printed.ts'
 import type { Pipeline, Stage } from '../../syntax/tree.ts'
@@ -25,19 +26,36 @@ export function escapingFunction({ head }: Stage): Name | undefined {
 }
 
 /**
- * If a pipeline ends in one of the functions, returns a pipeline that only lists that function's arguments. The call
- * must wait, because other escapers may come first: in `href="{{ .URL | html }}"`, those for URLs do.
+ * Compiles the pipeline of an action. If it ends in one of the functions, the result only lists that function's
+ * arguments. The call must wait, because other escapers may come first, as in `href="{{ .URL | html }}"`.
+ * @param escapersAt returns the automatic escapers for a rendering's next value
  */
-export function withoutFinalEscaping(pipeline: Pipeline): Pipeline {
+export function compileUnescaped(
+  pipeline: Pipeline,
+  compile: (pipeline: Pipeline) => Evaluate,
+  escapersAt: (run: Rendering) => readonly Escaper[],
+): Evaluate {
   const last = pipeline.stages.at(-1) as Stage
-  if (escapingFunction(last) === undefined) return pipeline
+  const name = escapingFunction(last)
+  if (name === undefined) return compile(pipeline)
   const head = { kind: 'function', offset: last.offset, name: 'list' } as const
-  return { ...pipeline, stages: pipeline.stages.with(-1, { ...last, head }) }
+  const listing = (earlier: readonly Stage[], args: Stage['args']): Evaluate =>
+    compile({ ...pipeline, stages: [...earlier, { ...last, head, args }] })
+  const earlier = pipeline.stages.slice(0, -1)
+  if (earlier.length === 0 || last.args.length === 0) return listing(earlier, last.args)
+  const listPiped = listing(earlier, [])
+  const listWritten = listing([], last.args)
+  return (run, dot) => {
+    const piped = listPiped(run, dot) as Slice
+    // Where `.A | html .B` replaces an escaper, Alertmanager ignores `.B`, even if it would fail.
+    if (indexOfReplaced(name, escapersAt(run)) >= 0) return piped
+    return new Slice(piped.type, [...(listWritten(run, dot) as Slice).items, ...piped.items])
+  }
 }
 
 /**
  * Returns the value and the escapers of a pipeline that calls one of the functions. Throws an Error if it must not.
- * @param listed the result of the pipeline from `withoutFinalEscaping`
+ * @param listed the result of the pipeline from `compileUnescaped`
  */
 export function withExplicitEscaping(
   { stages }: Pipeline,
@@ -52,11 +70,15 @@ export function withExplicitEscaping(
   }
 
   const automatic = escapersFor(state)
-  const { escaper, replaces } = functions[name]
+  const { escaper } = functions[name]
   const { items } = listed as Slice
   // `html .Value` escapes even a trusted value as plain text. `.Value | html` keeps its type for earlier escapers.
   const args = stages.length === 1 ? [sprint(items)] : items
-  const index = automatic.findIndex((each) => replaces.includes(each))
+  const index = indexOfReplaced(name, automatic)
   if (index >= 0) return [args.at(-1), automatic.with(index, escaper)]
   return [textOfAll(args), [escaper, ...automatic]]
+}
+
+function indexOfReplaced(name: Name, automatic: readonly Escaper[]): number {
+  return automatic.findIndex((each) => functions[name].replaces.includes(each))
 }

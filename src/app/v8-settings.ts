@@ -9,6 +9,12 @@ const mebibyte = 2 ** 20
 
 const checkInterval: Duration = 2 * second
 
+/**
+ * The start leaves the heap almost due for a full collection, which would delay the first notifications. It runs this
+ * soon instead, when the clients that waited for the start have their responses.
+ */
+const firstCollectionDelay: Duration = 0.1 * second
+
 /** The server is idle if its event loop is in use for less than this share of the time. */
 const maxUtilization = 0.03
 
@@ -35,7 +41,7 @@ const busyGrowth = 48 * mebibyte
  * @param limit the memory limit in bytes; 0 if there is none
  */
 export function applyV8Settings(clock: Clock, limit: number): Timer {
-  const { setFlagsFromString } = process.getBuiltinModule('node:v8')
+  const { getHeapStatistics, setFlagsFromString } = process.getBuiltinModule('node:v8')
   const { runInNewContext } = process.getBuiltinModule('node:vm')
   let growth = 0
   const setGrowth = (percent: number): void => {
@@ -44,7 +50,11 @@ export function applyV8Settings(clock: Clock, limit: number): Timer {
   }
   setGrowth(usualGrowth)
   for (const flag of ['--no-wasm-dynamic-tiering', '--no-wasm-tier-up', '--expose-gc']) setFlagsFromString(flag)
-  let collect: ((options: object) => void) | undefined
+  let gc: ((options: object) => void) | undefined
+  const collect = (options: object): void => {
+    gc ??= runInNewContext('gc')
+    gc?.({ type: 'major', execution: 'sync', ...options })
+  }
   const utilization = utilizationMeter()
   let compactedTo = 0
   const followLoad = (): void => {
@@ -53,11 +63,13 @@ export function applyV8Settings(clock: Clock, limit: number): Timer {
     setGrowth(use > busyUtilization ? Math.max(usualGrowth, Math.round((100 * busyGrowth) / heapUsed)) : usualGrowth)
     compactedTo = Math.min(compactedTo, rss)
     if (use >= maxUtilization || rss < compactedTo + minGrowth || heapUsed > maxCompactedHeap) return
-    collect ??= runInNewContext('gc')
-    collect?.({ type: 'major', execution: 'sync', flavor: 'last-resort' })
+    collect({ flavor: 'last-resort' })
     compactedTo = rss
   }
-  return every(clock, checkInterval, () => {
+  const firstCollection = clock.at(clock.now() + firstCollectionDelay, () => {
+    if (utilization() < busyUtilization && getHeapStatistics().used_heap_size <= maxCompactedHeap) collect({})
+  })
+  const checks = every(clock, checkInterval, () => {
     try {
       followLoad()
     } catch {
@@ -65,4 +77,10 @@ export function applyV8Settings(clock: Clock, limit: number): Timer {
       // only keeps its memory.
     }
   })
+  return {
+    cancel() {
+      firstCollection.cancel()
+      checks.cancel()
+    },
+  }
 }

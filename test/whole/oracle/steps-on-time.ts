@@ -180,10 +180,9 @@ function* findLate(evidence: Evidence, wait: Wait): Generator<string> {
 
 function headStart(evidence: Evidence, from: string, dueAt: number): number {
   // A flush also waits for its resolutions to former members of a step's rota.
-  const isOfFlush = ({ endpoint, isFallback, escalatedFrom, person, firing }: Message) =>
-    receiverOf(endpoint) === from ||
-    isFallback ||
-    (escalatedFrom === from && person !== undefined && firing.length === 0)
+  const isToFormerMember = (each: Message) =>
+    each.escalatedFrom === from && each.firing.length === 0 && evidence.isEverOffCall(each, each.at, each.at)
+  const isOfFlush = (each: Message) => receiverOf(each.endpoint) === from || each.isFallback || isToFormerMember(each)
   const isUnderWay = ({ at, answer, isDigest }: Message) =>
     (answer !== 200 || isDigest) && at <= dueAt + 1000 && at > dueAt - retryInterval
   return evidence.trace.messages.some((each) => isUnderWay(each) && isOfFlush(each)) ? maxHeadStart : 0

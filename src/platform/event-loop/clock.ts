@@ -162,6 +162,12 @@ export function processCpuTime(): Duration {
   return (user + system) / 1000
 }
 
+/** Reports how much real time a timer with this delay takes. The timer does not keep the process running. */
+export function measureTimer(delay: Duration, report: (time: Duration) => void): void {
+  const start = machine.monotonic()
+  setTimeout(() => report(machine.monotonic() - start), delay).unref()
+}
+
 /**
  * Returns a function that returns the share of the time since its last call, from 0 to 1, in which the event loop was
  * not idle.

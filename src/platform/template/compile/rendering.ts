@@ -41,6 +41,7 @@ export class Rendering implements CallContext {
   variables: (Value | null)[] = []
   readonly now: number
   readonly routeLabel: (name: string) => string
+  protected readonly lookup: Environment['lookup']
   readonly #environment: Environment
   readonly #budget: Budget
   #depth = 0
@@ -50,6 +51,7 @@ export class Rendering implements CallContext {
     this.tree = tree
     this.now = environment.now
     this.routeLabel = environment.routeLabel
+    this.lookup = environment.lookup
     this.#environment = environment
     this.#budget = environment.budget
   }
@@ -73,7 +75,7 @@ export class Rendering implements CallContext {
 
   /** Runs another template. Its data is only evaluated if it can run. */
   include(name: string, data: Evaluate | undefined, dot: Value): void {
-    const included = this.#environment.lookup(name)
+    const included = this.lookup(name)
     if (included === undefined) throw new Error(`template ${goQuote(name)} not defined`)
     if (this.#depth > maxTemplateDepth) throw new Error(`exceeded maximum template depth (${maxTemplateDepth})`)
     this.#enter(included, data?.(this, dot))

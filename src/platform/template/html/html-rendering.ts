@@ -1,5 +1,5 @@
 // Renders a template as HTML. It follows the template's own text, also through included templates, and escapes each
-// value for the place that this text has reached. Values are never scanned, so they cannot change that place.
+// value for the place that this text has reached. Values are never scanned, so their markup has no effect on it.
 
 import type { Value } from '../../../formats/go/value/value.ts'
 import { sizePerStep } from '../compile/calls.ts'
@@ -87,18 +87,36 @@ export class HtmlRendering extends Rendering {
     }
   }
 
-  /** Returns where statements would lead, by the first branch of each block. Undefined if they jump or include. */
-  #foresee(statements: readonly Statement[], start: DocumentPosition): DocumentPosition | undefined {
+  /**
+   * Returns where statements would lead, by the first branch of each block. Undefined if they jump or recurse.
+   * @param callers the templates whose inclusion has led to the statements
+   */
+  #foresee(
+    statements: readonly Statement[],
+    start: DocumentPosition,
+    callers: readonly Tree[] = [],
+  ): DocumentPosition | undefined {
     this.spend(statements.length)
     let position: DocumentPosition | undefined = start
     for (const statement of statements) {
       if (statement.kind === 'text') position = this.#scan(statement, position).next
-      else if ('body' in statement) position = this.#foresee(statement.body, position)
+      else if ('body' in statement) position = this.#foresee(statement.body, position, callers)
+      else if (statement.kind === 'include') position = this.#foreseeIncluded(statement.name, position, callers)
       else if (statement.kind !== 'print') position = undefined
       else if (statement.pipeline.targets.length === 0) position = position.afterValue().next
       if (position === undefined) break
     }
     return position
+  }
+
+  #foreseeIncluded(name: string, start: DocumentPosition, callers: readonly Tree[]): DocumentPosition | undefined {
+    const { tree } = this
+    const included = this.lookup(name)
+    if (included === undefined || callers.includes(included)) return undefined
+    this.tree = included // A mistake in its text is reported there.
+    const end = this.#foresee(included.body, start, [...callers, included])
+    this.tree = tree
+    return end
   }
 
   /** An escaper costs as much as the call of a function. */

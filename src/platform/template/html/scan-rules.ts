@@ -59,7 +59,7 @@ const markupRules: readonly Rule[] = [
 
   // If `bgcolor={{ if … }}red{{ end }} align="…"` has no colour, a browser would take the next attribute as the value.
   ['equals', new RegExp(`(?=${spaces.source}${nextAttribute.source})`), 'tag', '""'],
-  ['equals', /^(?=[ \t\n\f\r]+(?:data|aria)-[-\w]*$)/, 'tag', '""'], // before `data-{{ .Name }}="…"`
+  [beforeValue, /^(?=[ \t\n\f\r]+(?:data|aria)-[-\w]*$)/, 'tag', '""'], // before `data-{{ .Name }}="…"`
   ['equals and space', nextAttribute, 'tag', '"" '],
   [beforeValue, spaces, 'equals and space'],
   [beforeValue, /["']?/, (quote, { valueMode }) => ({ mode: valueMode, quote })],

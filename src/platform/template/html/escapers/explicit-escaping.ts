@@ -64,7 +64,9 @@ export function withExplicitEscaping(
 ): readonly [Value, readonly Escaper[]] {
   const stage = stages.find(escapingFunction) as Stage
   const name = escapingFunction(stage) as Name
-  if (stage !== stages.at(-1)) throw new Error(`${name} must come last; in HTML, values are also escaped without it`)
+  if (stage !== stages.at(-1)) {
+    throw new Error(`${name} must come last in a pipeline; to pass its result on, write (${name} .Value)`)
+  }
   if (name === 'html' && state.mode === 'plain' && state.quote === '') {
     throw new Error("html needs quotes around the attribute's value")
   }

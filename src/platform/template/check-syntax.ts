@@ -6,7 +6,7 @@ import { TemplateError } from './template-error.ts'
 
 /** The functions that are built into Go's templates. */
 const goFunctions: ReadonlySet<string> = new Set(
-  'and call html index slice js len not or print printf println urlquery eq ge gt le lt ne'.split(' '),
+  'and call eq ge gt html index js le len lt ne not or print printf println slice urlquery'.split(' '),
 )
 
 const allFunctions: ReadonlySet<string> = new Set(templateFunctions().keys())

@@ -197,7 +197,7 @@ function method({ circumstances, scenarios }: BenchResult): string {
 All figures were measured with \`npm run bench\` on ${date}: Tocsin ${tocsin} on Node.js ${node}, and Alertmanager ${alertmanager}, on ${processor} with ${cores} cores and
 ${figure(memory / 2 ** 30)} GiB, under ${system.split(' ')[0]}. \`npm run bench -- SCENARIO\` repeats one scenario.
 
-The servers are measured over HTTP, in turn, with their defaults, the same configuration and the same requests. The load, the server and the webhook share the cores.
+The servers are measured over HTTP, in turn (except in \`day\`), with their defaults, the same configuration and the same requests. The load, the server and the webhook share the cores.
 An alert has 12 labels and 3 annotations, about 850 bytes. Each round uses a new process and data directory, and checks that the work was done.
 Each figure is the median of up to ${Math.max(...scenarios.map(({ rounds }) => rounds))} rounds, followed by the lowest and the highest. On a virtual machine, host load changes timings by a factor of up to two.`
 }

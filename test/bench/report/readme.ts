@@ -9,22 +9,37 @@ import { figure } from './figures.ts'
 
 const project = join(import.meta.dirname, '../../..')
 
-/** The scenario and the row of each comparison, in the order of the READMEs. */
-const comparisons: readonly (readonly [scenario: string, title: RegExp])[] = [
-  ['day', /at the end of the day/],
-  ['memory', /100,000/],
-  ['reads', /^GET \/alerts, 10,000 alerts$/],
-  ['storm-10k-webhook', /other team's page/],
+interface Comparison {
+  readonly scenario: string
+  readonly title: RegExp
+  /** How many significant digits one run supports. */
+  readonly digits: number
+}
+
+/** In the order of the READMEs. */
+const comparisons: readonly Comparison[] = [
+  { scenario: 'day', title: /at the end of the day/, digits: 2 },
+  { scenario: 'day', title: /each minute of the day/, digits: 2 },
+  { scenario: 'day', title: /only scrapes/, digits: 1 },
+  { scenario: 'memory', title: /100,000/, digits: 2 },
+  { scenario: 'reads', title: /^GET \/alerts, 10,000 alerts$/, digits: 1 },
+  { scenario: 'storm-10k-webhook', title: /other team's page/, digits: 1 },
 ]
 
-const measuredNumber = /\d[\d,.]*(?= (?:MiB|ms\b|毫秒))/g
+const measuredNumber = /\d[\d,.]*(?= (?:MiB|s\b|秒))/g
+
+/** Rounds a measured value for the READMEs, which give times in seconds: 98.7 ms with one digit is `0.1`. */
+export function roundedFigure(value: number, unit: string, digits: number): string {
+  return figure(Number((unit === 'ms' ? value / 1000 : value).toPrecision(digits)))
+}
 
 /** Throws an Error if the run lacks a figure, or a README has no place for it. */
 export function writeReadmes({ scenarios }: BenchResult): void {
-  const figures = comparisons.flatMap(([scenario, title]) => {
+  const figures = comparisons.flatMap(({ scenario, title, digits }) => {
     const found = scenarios.find(({ name }) => name === scenario)?.measures.find((each) => title.test(each.title))
     if (found === undefined) throw new Error(`no figure for ${scenario} and ${title}`)
-    return [found.of.tocsin, found.of.alertmanager].map((of) => figure(median(of?.values ?? [])))
+    const { of, unit } = found
+    return [of.tocsin, of.alertmanager].map((each) => roundedFigure(median(each?.values ?? []), unit, digits))
   })
   const read = (name: string): string => readFileSync(join(project, name), 'utf8')
   const marker = (text: string): string => markerOf(performanceSection(text))

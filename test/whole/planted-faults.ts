@@ -5,7 +5,7 @@
 import { registerHooks } from 'node:module'
 
 interface PlantedFault {
-  /** A seed that notices it. The search begins there, which saves minutes. */
+  /** A seed that notices it. `planted-seeds.ts` finds one. */
   readonly seed: number
   /** Below src. */
   readonly file: string
@@ -17,13 +17,13 @@ interface PlantedFault {
 
 export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'a rate limit allows one more': {
-    seed: 18,
+    seed: 25,
     file: 'alerting/delivery/digests/rate-limits.ts',
     right: '>= limit.notifications',
     wrong: '> limit.notifications',
   },
   'a withheld resolution hides the next outage': {
-    seed: 3,
+    seed: 9,
     file: 'alerting/notification-log/last-notification.ts',
     right: 'stillFiring === undefined ||',
     wrong: 'true ||',
@@ -35,7 +35,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'now - 1.5 * repeatInterval',
   },
   'a fallback stands in at half its time': {
-    seed: 45,
+    seed: 71,
     file: 'alerting/delivery/fallbacks/fallbacks.ts',
     right: 'const dueAt = since + fallback.after',
     wrong: 'const dueAt = since + fallback.after / 2',
@@ -77,25 +77,25 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'since + after / 2 <= now',
   },
   'an escalation step waits for the next flush': {
-    seed: 3,
+    seed: 1,
     file: 'alerting/escalation/escalating-group.ts',
     right: 'this.wake(Math.min(...times))',
     wrong: '',
   },
   'an acknowledgement does not begin the wait again': {
-    seed: 3,
+    seed: 10,
     file: 'alerting/escalation/group-waits.ts',
     right: 'answerOf(acknowledgements.find(fingerprint),',
     wrong: 'answerOf(undefined,',
   },
   'each alert waits for itself': {
-    seed: 3,
+    seed: 43,
     file: 'alerting/escalation/wait.ts',
     right: 'hasNewAnswer ? noWait : known',
     wrong: 'noWait',
   },
   "a step comes before the route's receiver when an answer ends": {
-    seed: 86,
+    seed: 110,
     file: 'alerting/escalation/escalating-group.ts',
     right: 'hasNewWait && steps.length > 0',
     wrong: 'false',
@@ -125,7 +125,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'void key',
   },
   'a fallback never gets resolutions after the outage': {
-    seed: 27,
+    seed: 1,
     file: 'alerting/delivery/pending-resolutions.ts',
     right: 'if (!alerts.some(',
     wrong: 'if (true || alerts.some(',
@@ -155,13 +155,13 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'if (true) return false',
   },
   'the first flush does not wait for schedules': {
-    seed: 243,
+    seed: 712,
     file: 'features/schedules/schedules-feature.ts',
     right: 'catchingUp: () => runner.catchingUp(),',
     wrong: '',
   },
   'a member is ready before it has the state of the others': {
-    seed: 231,
+    seed: 238,
     file: 'app/readiness.ts',
     right: '#wasComplete = false',
     wrong: '#wasComplete = true',

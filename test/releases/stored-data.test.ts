@@ -10,12 +10,14 @@ import { createApp } from '../../src/app/create-app.ts'
 import { parseOptions } from '../../src/app/options.ts'
 import { systemPorts } from '../../src/app/ports.ts'
 import { numberOf } from '../../src/features/history/entry-ids.ts'
+import { expandRecurrence } from '../../src/features/schedules/recurrence/expand-recurrence.ts'
 import { EventBus } from '../../src/model/events/event-bus.ts'
 import { hour, minute, second } from '../../src/model/time/instant.ts'
 import { openSqliteStorage } from '../../src/platform/storage/sqlite/sqlite-storage.ts'
 import { ManualClock } from '../support/manual-clock.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { smtpPeer } from '../support/servers/smtp-peer.ts'
+import { loggedHistory } from '../support/storage/history.ts'
 import { mustRun, recordedReleases, recordings } from './release.ts'
 import { burstSize, mailPort, readStoredState, type StateRecording, signals } from './stored-state.ts'
 
@@ -33,8 +35,11 @@ async function start(folder: string, clock: ManualClock) {
   const app = await createApp(parsed.options, {
     ...systemPorts({ clock, logSink: { write: (line) => void log.push(line) } }),
     processMetrics: false,
+    // On a virtual clock, a real thread would seem to hang.
     openThreadedNetwork: undefined,
     composerThreads: 0,
+    openHistory: (file) => loggedHistory(file, clock),
+    expandRecurrence: async (input) => expandRecurrence(input),
     network: {
       async request({ url, body }) {
         const { pathname } = new URL(url)
@@ -51,7 +56,11 @@ async function start(folder: string, clock: ManualClock) {
     expect(statusCode).toBe(200)
   }
   const sentTo = (path: string) => sent.filter((line) => line.startsWith(`${path} `))
-  return { app, get, post, sentTo, log, sent, closed, [Symbol.asyncDispose]: () => app.close() }
+  const close = async () => {
+    await app.close()
+    expect(log.filter((line) => line.includes('Storage failed'))).toEqual([])
+  }
+  return { app, get, post, sentTo, log, sent, closed, [Symbol.asyncDispose]: close }
 }
 
 const fingerprintOf = ({ fingerprint }: { fingerprint?: string }) => fingerprint

@@ -1,4 +1,4 @@
-// Each release and today's server take turns in one data directory, and the last one forms a cluster with it.
+// A release and today's server take turns in one data directory, and the last release forms a cluster with it.
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
@@ -11,7 +11,10 @@ import { install, use } from './installation.ts'
 import { hasCommit, recordedReleases, sourcesOf, today } from './release.ts'
 import { readStoredState } from './stored-state.ts'
 
-test.for(recordedReleases())(
+/** The first release of each version of `silences.db` and `alerts.db`. */
+const firstOfTheirVersion = ['0.1.0-55fe94f9', '0.1.0-6e0c822b', '0.2.0-976aa1a7']
+
+test.for([...firstOfTheirVersion, ...recordedReleases().slice(-1)])(
   '%s refuses a directory that today has migrated, or has all of it',
   async (name, { skip }) => {
     const commit = name.slice(name.lastIndexOf('-') + 1)
@@ -36,7 +39,11 @@ test.for(recordedReleases())(
         fetch(origin + path).then((response) => (response.ok ? response.json() : undefined)),
       )
       await server.stop()
-      return { alerts: state.alerts, silences: state.silences }
+      // A server salvages the rows of a file that it takes for damaged, so its state would look complete.
+      expect(server.output()).not.toMatch(/Damaged data quarantined|Storage failed/)
+      const { alerts, silences, acknowledgements, overrides, schedules } = state
+      const compared = Object.entries({ alerts, silences, acknowledgements, overrides, schedules })
+      return Object.fromEntries(compared.filter(([, body]) => body !== undefined))
     }
     await using server = await install(release, scratch.path)
     await use(server, scratch.path)
@@ -45,6 +52,8 @@ test.for(recordedReleases())(
     expect(state).toMatchObject({
       alerts: { length: server.hasOverrides ? 12 : server.hasRota ? 10 : 9 },
       silences: expect.any(Array),
+      ...(server.hasAdditions && { acknowledgements: { length: 1 }, schedules: { length: 1 } }),
+      ...(server.hasOverrides && { overrides: { length: 1 } }),
     })
     expect(await stateOf(today.program)).toMatchObject(state)
     const back = await stateOf(release.program)

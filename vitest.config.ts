@@ -29,6 +29,9 @@ const withVite = { experimental: { viteModuleRunner: true } }
 
 const needVite = ['src/ui/**/*.test.ts', 'test/virtual-time/integrations/planted-integration.test.ts']
 
+/** These count the objects of the heap, which takes long in a worker that has run other files. */
+const needOwnWorker = ['src/api/read-model/alert-serializer.test.ts']
+
 const needRealTime = [
   'test/real-time/**/*.test.ts',
   'test/releases/{surface,way-back}.test.ts',
@@ -85,10 +88,11 @@ export default defineConfig({
       {
         name: 'virtual-time',
         include: [allTests],
-        exclude: [...needVite, ...needRealTime, 'test/{smoke,browser,system}/**'],
+        exclude: [...needVite, ...needOwnWorker, ...needRealTime, 'test/{smoke,browser,system}/**'],
         ...virtualTime,
       },
       { name: 'virtual-time-with-vite', include: needVite, ...withVite, ...virtualTime },
+      { name: 'virtual-time-isolated', include: needOwnWorker, isolate: true, ...virtualTime },
       { name: 'smoke', include: ['test/smoke/*.test.ts'], ...limits({ order: 0, minutes: 3 }) },
       { name: 'real-time', include: needRealTime, ...limits({ order: 1, minutes: 7 }) },
       // A browser on a busy machine may miss a key press or an animation frame. Other projects repeat no test, because

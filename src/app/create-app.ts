@@ -25,7 +25,7 @@ import { InstalledFeatures } from '../features/installed-features.ts'
 import { sendStoredMails } from '../integrations/send-stored-mails.ts'
 import { EventBus } from '../model/events/event-bus.ts'
 import { type Duration, second } from '../model/time/instant.ts'
-import { onBugReport, reportBug } from '../platform/bug-reports.ts'
+import { reportBug } from '../platform/bug-reports.ts'
 import { runWithinBudget } from '../platform/event-loop/chunked.ts'
 import { every, withTimeout } from '../platform/event-loop/clock.ts'
 import { FairScheduler } from '../platform/event-loop/fair-scheduler.ts'
@@ -83,7 +83,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const logger = new Logger({ ...options.log, clock, sink: ports.logSink })
   // If a listener of the reports fails, a report about that would fail again.
   const bus = new EventBus((error, { type }) => type !== 'bug reported' && reportBug(error, `listener of ${type}`))
-  opened.defer(onBugReport((report) => bus.emit({ type: 'bug reported', ...report })))
+  opened.defer(ports.onBugReport((report) => bus.emit({ type: 'bug reported', ...report })))
   opened.defer(logEvents({ bus, logger, silences: options.silences.log }))
   logger.info('Starting Tocsin', { version: build.version, compatibleWith: build.compatibleWith, node: build.runtime })
   for (const warning of options.warnings) logger.warn(warning)

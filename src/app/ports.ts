@@ -8,6 +8,7 @@ import type { Services } from '../features/feature.ts'
 import type { FeaturePorts } from '../features/feature-list.ts'
 import type { MailTransport } from '../integrations/mail.ts'
 import { SmtpTransport } from '../integrations/smtp/smtp-transport.ts'
+import { onBugReport } from '../platform/bug-reports.ts'
 import { type Clock, utilizationMeter } from '../platform/event-loop/clock.ts'
 import { LoadDetector } from '../platform/event-loop/workers/load-detector.ts'
 import { WorkerPool } from '../platform/event-loop/workers/worker-pool.ts'
@@ -40,6 +41,7 @@ export interface Ports extends FeaturePorts {
   /** Returns a random number from 0 up to but not including 1, like Math.random. */
   readonly random: () => number
   readonly logSink: LogSink
+  readonly onBugReport: typeof onBugReport
   /**
    * The maximum number of threads that compose large messages. 0 means that the main thread composes all messages,
    * which keeps tests in virtual time deterministic.
@@ -81,6 +83,7 @@ export function systemPorts({ clock, logSink, disk }: { clock: Clock; logSink: L
     openCluster: async (options) => (await import('../cluster/gossip/gossip-cluster.ts')).openGossipCluster(options),
     random: Math.random,
     logSink,
+    onBugReport,
     composerThreads: 2,
     memoryLimit,
     hasLittleMemory: isLowMemoryLimit(memoryLimit),

@@ -1,12 +1,25 @@
 // Lets a test kill a server that runs in the test's own process.
 
+import { onBugReport } from '../../src/platform/bug-reports.ts'
 import type { Clock } from '../../src/platform/event-loop/clock.ts'
 import type { Storage } from '../../src/platform/storage/storage.ts'
 import { gatedStorage } from './storage/faulty-storage.ts'
 
 /** One process of the server. After it has ended, its timers and writes have no effect. */
-export interface ServerProcess {
-  hasEnded: boolean
+export class ServerProcess {
+  readonly #subscriptions = new DisposableStack()
+
+  /** All servers share the channel of bug reports, so a subscription would keep a killed server in memory. */
+  readonly onBugReport: typeof onBugReport = (listener) =>
+    this.#subscriptions.adopt(onBugReport(listener), (end) => end())
+
+  get hasEnded(): boolean {
+    return this.#subscriptions.disposed
+  }
+
+  end(): void {
+    this.#subscriptions.dispose()
+  }
 }
 
 export function clockOf(process: ServerProcess, clock: Clock): Clock {

@@ -4,6 +4,7 @@ import { type App, createApp } from '../../src/app/create-app.ts'
 import { parseOptions } from '../../src/app/options.ts'
 import type { Ports } from '../../src/app/ports.ts'
 import { expandRecurrence } from '../../src/features/schedules/recurrence/expand-recurrence.ts'
+import { onBugReport } from '../../src/platform/bug-reports.ts'
 import { openClusterOfOne } from './cluster/cluster-of-one.ts'
 import { discardedHistory } from './storage/history.ts'
 import { memoryStorage } from './storage/memory-storage.ts'
@@ -24,6 +25,7 @@ export function virtualApp(flags: readonly string[], ports: Partial<Ports> & Pic
       // The bus catches what its listeners throw.
       write: (line) => void (line.includes('Assertion failed') && Promise.reject(new Error(line))),
     },
+    onBugReport,
     composerThreads: 0,
     processMetrics: false,
     pageDirectory: undefined,

@@ -6,7 +6,7 @@ import type { HistoryStore } from '../../src/features/history/history-entry.ts'
 import { pause } from '../../src/platform/event-loop/clock.ts'
 import type { Storage } from '../../src/platform/storage/storage.ts'
 import type { Random } from '../support/random.ts'
-import { clockOf, type ServerProcess, storageOf } from '../support/server-process.ts'
+import { clockOf, ServerProcess, storageOf } from '../support/server-process.ts'
 import { memoryHistory } from '../support/storage/history.ts'
 import { memoryStorage } from '../support/storage/memory-storage.ts'
 import { virtualApp } from '../support/virtual-app.ts'
@@ -58,7 +58,7 @@ export class Member {
       rmSync(this.#directory, { recursive: true })
     }
     this.#write(setup, without !== 'parts')
-    const process: ServerProcess = { hasEnded: false }
+    const process = new ServerProcess()
     const clock = clockOf(process, world.clock)
     const { flags, ports, cut } = world.connect(this.index)
     const history = this.#history
@@ -82,6 +82,7 @@ export class Member {
         random: () => random(1000) / 1000,
         ...receivers.portsOf(this.index, clock, () => !process.hasEnded),
         openStorage: async () => storageOf(process, this.#storage),
+        onBugReport: process.onBugReport,
         logSink: {
           write: (line) => void (/TypeError|Please report this bug/.test(line) && errors.push(line)),
         },
@@ -103,7 +104,7 @@ export class Member {
 
   kill(): void {
     if (this.#running === undefined) return
-    this.#running.process.hasEnded = true
+    this.#running.process.end()
     this.#running.cut()
     this.#running = undefined
   }

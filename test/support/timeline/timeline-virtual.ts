@@ -7,7 +7,7 @@ import type { Duration, Instant } from '../../../src/model/time/instant.ts'
 import { openClusterOfOne } from '../cluster/cluster-of-one.ts'
 import { ManualClock } from '../manual-clock.ts'
 import { type ScratchDirectory, scratchDirectory } from '../scratch-directory.ts'
-import { clockOf, type ServerProcess, storageOf } from '../server-process.ts'
+import { clockOf, ServerProcess, storageOf } from '../server-process.ts'
 import { discardedHistory, memoryHistory } from '../storage/history.ts'
 import { memoryStorage } from '../storage/memory-storage.ts'
 import { virtualApp } from '../virtual-app.ts'
@@ -55,7 +55,7 @@ class VirtualTestbed implements Testbed {
   /** Survives a restart, too. */
   readonly #history: HistoryStore | undefined
   #app: App | undefined
-  #process: ServerProcess = { hasEnded: false }
+  #process = new ServerProcess()
   /** By how much the wall clock was set. */
   #setBy: Duration = 0
 
@@ -94,9 +94,9 @@ class VirtualTestbed implements Testbed {
     await this.#launch()
   }
 
-  /** The old process goes on in memory, but has no effect any more. */
+  /** The old process is not closed, but has no effect any more. */
   async crash(clockSetBy: Second = 0): Promise<void> {
-    this.#process.hasEnded = true
+    this.#process.end()
     this.#app = undefined
     if (clockSetBy !== 0) this.setClock(clockSetBy)
     await this.#launch()
@@ -143,7 +143,7 @@ class VirtualTestbed implements Testbed {
       `--cluster.listen-address=${openCluster === undefined ? '' : '127.0.0.1:9094'}`,
       ...(this.#setting.flags ?? []),
     ]
-    const process: ServerProcess = { hasEnded: false }
+    const process = new ServerProcess()
     this.#process = process
     const clock = clockOf(process, this.#clock)
     this.#app = await virtualApp(flags, {
@@ -151,6 +151,7 @@ class VirtualTestbed implements Testbed {
       network: new TimelineNetwork(clock, this.#receivers, () => clock.now() - this.#setBy),
       openCluster: openCluster ?? openClusterOfOne,
       openStorage: async () => storageOf(process, this.#storage),
+      onBugReport: process.onBugReport,
       openHistory: (file) => this.#history ?? discardedHistory(file),
     })
   }

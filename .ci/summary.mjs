@@ -76,7 +76,7 @@ function readFiles() {
       const known = merged.tests[index]?.status
       if (known === 'failed' || (known === 'passed' && status !== 'failed')) continue
       // Vitest keeps the errors of the attempts before the one that has passed.
-      merged.tests[index] = { file, name: `${file}: ${fullName}`, status, error: failureMessages[0]?.split('\n')[0] }
+      merged.tests[index] = { file, name: `${file}: ${fullName}`, status, error: failureMessages[0] }
     }
   }
   return files
@@ -89,9 +89,13 @@ function testFiles() {
     .filter((path) => /\.test\.tsx?$/.test(path))
 }
 
-/** The error is that of the test's first attempt. */
-function withError({ name, error }) {
-  return `${name}\n    ${error}`
+/**
+ * The error is that of the test's first attempt. Vitest has printed the whole error of a failed test already, but
+ * nothing about a test that has passed in its retry.
+ */
+function withError({ name, status, error = '' }) {
+  const lines = error.split('\n')
+  return [name, ...(status === 'failed' ? lines.slice(0, 1) : lines)].join('\n    ')
 }
 
 function printList(title, lines) {

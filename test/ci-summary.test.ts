@@ -52,17 +52,19 @@ test('the summary has the time of each part, and of each file in all parts', asy
   expect(stdout).toContain('Slowest files:\n   1:02  test/a.test.ts\n')
 })
 
-test('the summary has the first error of a test that the real Vitest has retried, and of one that has failed', async () => {
+test('the summary has the whole first error of a test that the real Vitest has retried, and names one that has failed', async () => {
   await using scratch = await scratchDirectory()
   await scratch.write(
     'a.test.mjs',
-    `let runs = 0; test('flaky', () => expect(++runs).toBe(2)); test('steady', () => expect(runs).toBe(2))
+    `let runs = 0; test('flaky', () => expect(++runs, 'one\\ntwo').toBe(2)); test('steady', () => expect(runs).toBe(2))
     test('broken', () => expect(runs).toBe(3))`,
   )
   const vitest = [process.execPath, join(project, 'node_modules/vitest/vitest.mjs'), 'run', '--globals', '--retry=1']
   await run([...vitest, '--reporter=json', '--outputFile=browser.json'], { cwd: scratch.path })
   await scratch.write('parts', 'browser 0 0 1\n')
   const { stdout } = await summarize(scratch)
-  expect(stdout).toContain('Passed only in a retry:\n  a.test.mjs: flaky\n    AssertionError: expected 1 to be 2')
+  expect(stdout).toContain(
+    'Passed only in a retry:\n  a.test.mjs: flaky\n    AssertionError: one\n    two: expected 1 to be 2',
+  )
   expect(stdout).toContain('Failed:\n  a.test.mjs: broken\n    AssertionError: expected 2 to be 3')
 })

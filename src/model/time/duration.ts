@@ -4,56 +4,54 @@
 
 import { goQuote } from '../../formats/go/text/quote.ts'
 import { formatNanoseconds, parseNanoseconds } from '../../formats/go/time/duration.ts'
-import type { Duration } from './instant.ts'
+import { type Duration, day, hour, minute, second } from './instant.ts'
 
 const nanosecondsPerMillisecond = 1_000_000n
-const maxNanoseconds = 2n ** 63n - 1n
+/** Go counts nanoseconds in an int64, which is enough for 292 years. */
+const maxDuration = Number((2n ** 63n - 1n) / nanosecondsPerMillisecond)
 const maxUint64 = 2n ** 64n - 1n
-
-const millisecondsPerDay = 24 * 60 * 60 * 1000
 
 /** The units in the order in which a duration has to list them. */
 const prometheusUnits = [
-  { unit: 'y', milliseconds: 365 * millisecondsPerDay, onlyWithoutRemainder: true },
-  { unit: 'w', milliseconds: 7 * millisecondsPerDay, onlyWithoutRemainder: true },
-  { unit: 'd', milliseconds: millisecondsPerDay, onlyWithoutRemainder: false },
-  { unit: 'h', milliseconds: 60 * 60 * 1000, onlyWithoutRemainder: false },
-  { unit: 'm', milliseconds: 60 * 1000, onlyWithoutRemainder: false },
-  { unit: 's', milliseconds: 1000, onlyWithoutRemainder: false },
+  { unit: 'y', milliseconds: 365 * day, onlyWithoutRemainder: true },
+  { unit: 'w', milliseconds: 7 * day, onlyWithoutRemainder: true },
+  { unit: 'd', milliseconds: day, onlyWithoutRemainder: false },
+  { unit: 'h', milliseconds: hour, onlyWithoutRemainder: false },
+  { unit: 'm', milliseconds: minute, onlyWithoutRemainder: false },
+  { unit: 's', milliseconds: second, onlyWithoutRemainder: false },
   { unit: 'ms', milliseconds: 1, onlyWithoutRemainder: false },
 ] as const
+
+/** Matches as much of a text as is valid, with a group for the amount of each unit. In `1h5min`, that is `1h`. */
+const validStart = new RegExp(prometheusUnits.map(({ unit }) => `(?:(\\d+)${unit}(?=\\d|$))?`).join(''))
 
 /**
  * Parses a duration such as `1y2w3d4h5m6s7ms`. Each unit may occur once, and larger units come first. `0` needs no
  * unit. There are no negative durations and no fractions. Throws an Error with the message of Prometheus's
- * ParseDuration (common/model/time.go).
+ * ParseDuration (common/model/time.go). A text that is both malformed and too large is reported as malformed.
  */
 export function parseDuration(text: string): Duration {
-  if (text === '0') return 0
   if (text === '') throw new Error('empty duration string')
-  const malformed = () => new Error(`not a valid duration string: ${goQuote(text)}`)
+  if (text === '0') return 0
+  const [valid = '', ...amounts] = validStart.exec(text) ?? []
+  if (valid !== text || amounts.some(exceedsUint64)) throw new Error(syntaxError(text, text.slice(valid.length)))
+  let total = 0
+  for (const [index, { milliseconds }] of prometheusUnits.entries()) total += Number(amounts[index] ?? 0) * milliseconds
+  if (total > maxDuration) throw new Error('duration out of range')
+  return total
+}
 
-  let total = 0n
-  let smallestAllowed = 0
-  let rest = text
-  while (rest !== '') {
-    const digits = leadingDigits(rest)
-    const count = BigInt(digits || '-1')
-    if (count < 0n || count > maxUint64) throw malformed()
-    rest = rest.slice(digits.length)
-    const name = /^[^0-9]*/.exec(rest)?.[0] ?? ''
-    if (name === '') throw malformed()
-    rest = rest.slice(name.length)
+/** Tests the Number first, because converting a million digits to a BigInt is slow. */
+function exceedsUint64(digits = '0'): boolean {
+  return Number(digits) === Number.POSITIVE_INFINITY || BigInt(digits) > maxUint64
+}
 
-    const position = prometheusUnits.findIndex(({ unit }) => unit === name)
-    const unit = prometheusUnits[position]
-    if (unit === undefined) throw new Error(`unknown unit ${goQuote(name)} in duration ${goQuote(text)}`)
-    if (position < smallestAllowed) throw malformed()
-    smallestAllowed = position + 1
-    total += count * BigInt(unit.milliseconds) * nanosecondsPerMillisecond
-    if (total > maxNanoseconds) throw new Error('duration out of range')
-  }
-  return Number(total / nanosecondsPerMillisecond)
+/** Describes the mistake at the start of `rest`, which follows the valid part of the text. */
+function syntaxError(text: string, rest: string): string {
+  const written = /^\d+(\D+)/.exec(rest)?.[1]
+  if (written === undefined || prometheusUnits.some(({ unit }) => unit === written))
+    return `not a valid duration string: ${goQuote(text)}`
+  return `unknown unit ${goQuote(written)} in duration ${goQuote(text)}`
 }
 
 /**
@@ -61,17 +59,15 @@ export function parseDuration(text: string): Duration {
  * `90d`. Follows Prometheus's model.Duration.String.
  */
 export function formatDuration(duration: Duration): string {
-  let left = Math.trunc(Math.abs(duration))
-  if (left === 0) return '0s'
-  let text = duration < 0 ? '-' : ''
-  for (const { unit, milliseconds, onlyWithoutRemainder } of prometheusUnits) {
-    if (onlyWithoutRemainder && left % milliseconds !== 0) continue
-    const count = Math.trunc(left / milliseconds)
-    if (count === 0) continue
-    text += `${count}${unit}`
-    left -= count * milliseconds
-  }
-  return text
+  const total = Math.floor(Math.abs(duration))
+  if (total === 0) return '0s'
+  const units = prometheusUnits.filter((each) => !each.onlyWithoutRemainder || total % each.milliseconds === 0)
+  const parts = units.map(({ unit, milliseconds }, index) => {
+    const larger = units[index - 1]
+    const amount = Math.floor((larger === undefined ? total : total % larger.milliseconds) / milliseconds)
+    return amount === 0 ? '' : `${amount}${unit}`
+  })
+  return (duration < 0 ? '-' : '') + parts.join('')
 }
 
 /**
@@ -92,8 +88,4 @@ export function formatGoDuration(duration: Duration): string {
   const milliseconds = Math.trunc(duration)
   const rest = Math.round((duration - milliseconds) * 1e6)
   return formatNanoseconds(BigInt(milliseconds) * nanosecondsPerMillisecond + BigInt(rest))
-}
-
-function leadingDigits(text: string): string {
-  return /^[0-9]*/.exec(text)?.[0] ?? ''
 }

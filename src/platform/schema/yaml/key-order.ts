@@ -1,40 +1,31 @@
 // The order in which Alertmanager prints the keys of a map: numbers and booleans, then null, then strings. Numbers in
-// strings count by their value, so `rack9` precedes `rack10`.
+// strings count by their value, so `rack9` precedes `rack10`. Unlike in Alertmanager, `a1b` precedes `a10` too.
 
 import type { YamlValue } from './yaml-value.ts'
 
 /** Sort criteria, the most significant first. */
-type Rank = readonly (number | bigint)[]
+type Rank = readonly (number | string)[]
+
+/** A string consists of pieces: numbers, and single other characters. Matching many at once only saves time. */
+const onePiece = /\p{Nd}{1,1000}|./suy
+const manyPieces = new RegExp(`(?:${onePiece.source}){1,32}`, 'suy')
 
 /** Compares two keys. Returns a negative number if `a` comes first, and a positive number if `b` comes first. */
 export function compareMapKeys(a: YamlValue, b: YamlValue): number {
   if (a.kind !== 'text' || b.kind !== 'text') return compareRanks(rankOfKey(a), rankOfKey(b))
-  const prefix = commonPrefix(a.text, b.text)
-  const endA = a.text.slice(prefix.length)
-  const endB = b.text.slice(prefix.length)
-  // `node205` and `node27` end in 05 and 7. That zero is not a leading one, so they are ranked as 105 and 17.
-  const hasInnerZero = (endA.startsWith('0') || endB.startsWith('0')) && endsInPositiveNumber.test(prefix)
-  const lead = hasInnerZero ? '1' : ''
-  return compareRanks(rankOfEnding(endA, lead), rankOfEnding(endB, lead))
+  let at = 0
+  for (const step of [manyPieces, onePiece]) {
+    while (at < a.text.length && matchAt(step, a.text, at) === matchAt(step, b.text, at)) at = step.lastIndex
+  }
+  return compareRanks(rankOfPiece(matchAt(onePiece, a.text, at)), rankOfPiece(matchAt(onePiece, b.text, at)))
 }
 
-const endsInPositiveNumber = /[\p{Nd}--0]0*$/v
-
-function compareRanks(a: Rank, b: Rank): number {
-  const deciding = a.findIndex((criterion, i) => criterion !== b[i])
-  const left = a[deciding] ?? 0
-  const right = b[deciding] ?? 0
-  if (left < right) return -1
-  return left > right ? 1 : 0
+function matchAt(pattern: RegExp, text: string, at: number): string {
+  pattern.lastIndex = at
+  return pattern.test(text) ? text.slice(at, pattern.lastIndex) : ''
 }
 
-function commonPrefix(a: string, b: string): string {
-  let length = 0
-  while (length < a.length && a.codePointAt(length) === b.codePointAt(length)) length++
-  return a.slice(0, length)
-}
-
-/** Booleans count as 0 and 1. Among equals, a boolean is first and a float last. `.inf` ties with every number. */
+/** With equal values, the order is `true`, `1`, `1e+00`. */
 function rankOfKey(key: YamlValue): Rank {
   if (key.kind !== 'literal') return [2]
   if (key.text === 'null') return [1]
@@ -42,18 +33,16 @@ function rankOfKey(key: YamlValue): Rank {
   return [0, Number(key.text), /^-?\d+$/.test(key.text) ? 1 : 2]
 }
 
-/** Ranks what follows the common prefix: nothing, then punctuation and numbers, then letters. */
-function rankOfEnding(ending: string, lead: string): Rank {
-  const first = ending.codePointAt(0)
-  if (first === undefined) return [0]
-  if (/^\p{L}/u.test(ending)) return [2, first]
-  const digits = [...ending.slice(0, ending.search(/\P{Nd}|$/u))]
-  return [1, numberOf([...lead, ...digits]), digits.length, first]
+/** The order is: the end of the string, punctuation, numbers (`2`, `02`, `10`, then other scripts), letters. */
+function rankOfPiece(piece: string): Rank {
+  if (!/\p{Nd}/u.test(piece)) return [/\p{L}/u.test(piece) ? 3 : 0, piece.codePointAt(0) ?? -1]
+  const digits = piece.replace(/^0+/, '')
+  return [/\D/.test(piece) ? 2 : 1, digits.length, digits, piece.length]
 }
 
-/** As in Alertmanager, a number wraps around at 64 bits, and a digit of any script is worth its distance from `0`. */
-function numberOf(digits: readonly string[]): bigint {
-  let value = 0n
-  for (const digit of digits) value = BigInt.asIntN(64, value * 10n + BigInt((digit.codePointAt(0) ?? 0) - 0x30))
-  return value
+function compareRanks(a: Rank, b: Rank): number {
+  const index = a.findIndex((criterion, at) => criterion !== b[at])
+  const ofA = a[index] ?? 0
+  const ofB = b[index] ?? 0
+  return Number(ofA > ofB) - Number(ofA < ofB)
 }

@@ -118,9 +118,9 @@ test('on a phone, the text of a row has two lines, and an alert without a severi
 })
 
 test.each([
-  ['Restarting', 'Pod is crash looping.', ''],
-  ['RestartingAgain', 'Pod cart-1 is crash looping.', ''],
-  ['RestartingOften', 'Container sidecar is crash looping.', 'Container sidecar is crash looping. · '],
+  ['Restarting', 'Pod keeps crashing.', ''],
+  ['RestartingAgain', 'Pod cart-1 keeps crashing.', ''],
+  ['RestartingOften', 'Container sidecar keeps crashing.', 'Container sidecar keeps crashing. · '],
 ])(
   'the history shows the namespace of %s, and its summary only if that adds a label',
   async (alertname, summary, shown) => {

@@ -51,8 +51,8 @@ export function eventLine(entry: WireHistoryEntry): Readonly<Record<'event' | 'n
 }
 
 /**
- * Returns the summary of a firing alert if it has a label's value that the object lacks, as in "/var is full". "Pod is
- * crash looping" would only push the namespace out of sight.
+ * Returns the summary of a firing alert if it has a label's value that the object lacks, as in "/var is full". "Pod
+ * keeps crashing" would only push the namespace out of sight.
  */
 function addedSummary({ kind, alerts, annotations = {} }: WireHistoryEntry, object: readonly LineLabel[]): string {
   const summary = kind === 'alert firing' ? summaryOf(annotations) : ''

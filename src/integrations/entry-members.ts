@@ -19,7 +19,7 @@ export interface EntryConfig {
 /** Creates the schema member `send_resolved`, which every integration has. `initial` is its default. */
 export function sendResolvedMember(
   initial: boolean,
-  documentation = 'Whether to notify about resolved alerts.',
+  documentation = 'Also send a notification when an alert has resolved.',
 ): Member<boolean> {
   return member(boolean, documentation, { initial, always: true })
 }

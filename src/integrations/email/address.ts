@@ -17,14 +17,26 @@ export interface NameInList {
 }
 
 // These patterns match the shape of a list (see Tokens), in which `Ops <ops@example.org>` is `a <a@a>`.
-const word = '[aAqQs]'
-const displayName = `${word}[aAqQsc ]*`
+const word = '[aAqQs]' // atoms with any dots, or any quoted string
+const wordsAndComments = '[aAqQsc ]*' // and white space
+const comments = '[c ]*' // and white space
+const localPart = '[aqs]' // ops, "ops" or "on call", but not .ops or ""
+const localPartWithoutSpace = '[aq]'
+const domain = '[al]' // example.org or [10.0.0.1]
+const quotedWithSpace = 's'
+const emptyQuotes = 'Q'
+const misplacedDot = 'A'
+const invalidDomainLiteral = 'L'
+const unclosedComment = 'C'
+
+const displayName = word + wordsAndComments
 const opening = `(?:${displayName})?< ?`
-const bareAddress = '[aqs]@ ?[al]'
-const mailbox = `(?:${bareAddress}|${opening}${bareAddress}>)[c ]*`
-const groupEnd = ';[c ]*'
+const bareAddress = `${localPart}@ ?${domain}`
+const mailbox = `(?:${bareAddress}|${opening}${bareAddress}>)${comments}`
+const groupEnd = `;${comments}`
 // In an invalid mailbox, `"Jane Doe"` without a `<` before it is taken for a display name.
-const upToAtSign = `(?:${opening}[aqs]|[aq])`
+const upToAtSign = `(?:${opening}${localPart}|${localPartWithoutSpace})`
+const wordShapes = new RegExp(word, 'g')
 const nameShapes = new RegExp(`${displayName}(?=[<:])`, 'g')
 
 /** An entry of the list is a mailbox or a group. A member is a mailbox in a group. */
@@ -47,15 +59,15 @@ const transitions: Readonly<Record<State, readonly Transition[]>> = {
 
 /** The ways in which a mailbox can break off. The longest match wins, and the error points to its end. */
 const brokenMailboxes: Readonly<Record<string, RegExp>> = {
-  'missing <address>': sticky(`${word}[c ]*${displayName}|s[c ]*`), // Database team
-  'missing address': sticky(`${opening}Q?|Q`), // Ops <
+  'missing <address>': sticky(`${word}${comments}${displayName}|${quotedWithSpace}${comments}`), // Database team
+  'missing address': sticky(`${opening}${emptyQuotes}?|${emptyQuotes}`), // Ops <
   'missing @': sticky(upToAtSign), // ops
-  'missing domain': sticky(`${upToAtSign}@ ?L?`), // ops@
+  'missing domain': sticky(`${upToAtSign}@ ?${invalidDomainLiteral}?`), // ops@
   'missing >': sticky(opening + bareAddress), // Ops <ops@example.org
-  'misplaced dot': sticky(`(?:${upToAtSign}@ ?|${opening})?A`), // ops@example..org
-  'unclosed comment': sticky(`${displayName}C`), // Ops (day
+  'misplaced dot': sticky(`(?:${upToAtSign}@ ?|${opening})?${misplacedDot}`), // ops@example..org
+  'unclosed comment': sticky(displayName + unclosedComment), // Ops (day
 }
-const brokenSeparators: Readonly<Record<string, RegExp>> = { 'unclosed comment': sticky('C') }
+const brokenSeparators: Readonly<Record<string, RegExp>> = { 'unclosed comment': sticky(unclosedComment) }
 
 /**
  * Parses a list of addresses, including the members of groups. Throws an Error that shows the position of a syntax
@@ -82,7 +94,7 @@ export function findNames(text: string): readonly NameInList[] {
   const offset = (index: number): number => tokens.offsets[index] ?? text.length
   const names: NameInList[] = []
   for (const { 0: shape, index } of tokens.shape.matchAll(nameShapes)) {
-    const words = Array.from(shape.matchAll(/[^c ]/g), (match) => tokenValue(tokens, index + match.index))
+    const words = Array.from(shape.matchAll(wordShapes), (match) => tokenValue(tokens, index + match.index))
     names.push({ start: offset(index), end: offset(index + shape.length), name: words.join(' ') })
   }
   for (const { index } of tokens.shape.matchAll(/c/g)) {

@@ -37,18 +37,25 @@ const components = new RegExp(
   'is',
 )
 
+// Classes of characters, for use between [ and ]. RFC 3986 (2.2) calls the separators and the marks "sub-delims".
+const unreserved = '\\w.~\\-'
+const separators = '$&+,;='
+const marks = "!'()*"
+const brackets = '[\\]'
+const neverInHost = ' \\\\^`{|}'
+
 /** The bytes that are percent-encoded when a component is printed. */
 const unsafeIn = {
-  user: /[^\w.~$&+,;=-]/g,
-  host: /[^\w.~$&+,;=:!'()*<>"[\]-]/g,
-  path: /[^\w.~$&+,;=:@/-]/g,
-  fragment: /[^\w.~$&+,;=:@/?!()*-]/g,
+  user: new RegExp(`[^${unreserved}${separators}]`, 'g'),
+  host: new RegExp(`[^${unreserved}${separators}${marks}${brackets}:<>"]`, 'g'),
+  path: new RegExp(`[^${unreserved}${separators}:@/]`, 'g'),
+  fragment: new RegExp(`[^${unreserved}${separators}:@/?!()*]`, 'g'), // of the marks, only ' is encoded
 }
 
 /** A path or a fragment is printed as it was written, if that spelling matches. */
 const printableAs = {
-  path: /^[\w.~$&+,;=:@/!'()*[\]%-]+$/,
-  fragment: /^[\w.~$&+,;=:@/?!'()*[\]%-]+$/,
+  path: new RegExp(`^[${unreserved}${separators}${marks}${brackets}:@/%]+$`),
+  fragment: new RegExp(`^[${unreserved}${separators}${marks}${brackets}:@/?%]+$`),
 }
 
 const controlBeforeFragment = /^[^#]*[^ -~\x80-\xff]/
@@ -57,14 +64,14 @@ const controlBeforeFragment = /^[^#]*[^ -~\x80-\xff]/
 export const brokenEscape = /%(?![\da-f]{2})/i
 const brokenEscapeMessage = 'a % in it is not followed by two hexadecimal digits'
 /** Matches a character that has to be percent-encoded in a user name or password. */
-export const invalidInUser = /[^\w.~$&+,;=:@!'()*%-]/
+export const invalidInUser = new RegExp(`[^${unreserved}${separators}${marks}:@%]`)
 
 /** The port is optional. Without brackets, it follows the last colon, so `db1:5432,db2:5432` is valid. */
 const hostWithValidPort = /^(?:\[.*\](?::\d*)?|(?!\[)(?:[^:]*|.*:\d*))$/
 /** In a host, only `%` and bytes beyond ASCII may be escaped. */
-const invalidInHost = /[ \\^`{|}]|%(?!25|[89a-f][\da-f]).{0,2}/i
+const invalidInHost = new RegExp(`[${neverInHost}]|%(?!25|[89a-f][\\da-f]).{0,2}`, 'i')
 /** In an IPv6 zone, printable ASCII may be escaped, except for #/?@\^`{|}. */
-const invalidInZone = /[ \\^`{|}]|%(?:2[3f]|3f|40|5[ce]|60|7[bcdf]|(?![2-7][\da-f]).{0,2})/i
+const invalidInZone = new RegExp(`[${neverInHost}]|%(?:2[3f]|3f|40|5[ce]|60|7[bcdf]|(?![2-7][\\da-f]).{0,2})`, 'i')
 
 /**
  * Parses a URL. Throws an Error if the URL is invalid. The message does not contain the URL, because it may have

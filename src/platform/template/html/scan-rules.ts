@@ -38,31 +38,32 @@ const inTag: readonly Mode[] = ['tag', 'name', 'name and space']
 const beforeValue: readonly Mode[] = ['equals', 'equals and space']
 
 const markupRules: readonly Rule[] = [
-  ['text', /<\/?[a-z](?:[:-]?[a-z\d])*/, startTag],
-  ['text', /<!--/, 'comment', ''],
+  ['text', /<\/?[a-z](?:[:-]?[a-z\d])*/, startTag], // `<b`, `</b`, `<o:p`
+  ['text', /<!--/, 'comment', ''], // `<!-- a -->`
+  // In a title, `</title>` ends it, and `</b>` is escaped.
   ['text only', endTag, endElement, (tag, { mode }) => (mode === 'tag' ? tag : tag.replace('<', '&lt;'))],
-  [['text', 'text only'], /<(?!!doctype)/, stay, '&lt;'],
-  ['comment', /.*?-->/, 'text', ''],
-  ['comment', /.+/, stay, ''],
+  [['text', 'text only'], /<(?!!doctype)/, stay, '&lt;'], // any other `<`, as in `a < b`, but not `<!DOCTYPE html>`
+  ['comment', /.*?-->/, 'text', ''], // `<!-- a -->`
+  ['comment', /.+/, stay, ''], // `<!-- a {{ .B }}`, where the end is in a later text
 
   [inTag, />/, startContent],
   [['tag', 'name and space'], attributeName, startAttribute],
-  ['name', /\/(?![^ \t\n\f\r=])/, 'tag'],
+  ['name', /\/(?![^ \t\n\f\r=])/, 'tag'], // `<input {{ .Name }}/ id="a">`, but not `<a {{ .Name }}/b>`
   ['name', spaces, 'name and space'],
   [['name', 'name and space'], /=/, 'equals'],
   // In `{{ if … }}bgcolor{{ end }}="…"`, the name may be missing. A browser would then ignore the quotes.
   ['tag', /(?<=^|\/)[ \t\n\f\r]*=/, { mode: 'equals', valueMode: 'plain' }, ` ${rejected}=`],
-  ['tag', /=/, { mistake: 'an attribute has no name before its =' }],
+  ['tag', /=/, { mistake: 'an attribute has no name before its =' }], // `<a id="b" ="c">`
   // Alertmanager accepts `<title</title>`.
   [inTag, endTag, (tag, state) => (isOwnEndTag(tag, state) ? inEndTag : strayInTag('<'))],
-  [inTag, /["'<]/, strayInTag],
+  [inTag, /["'<]/, strayInTag], // `<a id="b"">`, `<a <b>`
 
   // If `bgcolor={{ if … }}red{{ end }} align="…"` has no colour, a browser would take the next attribute as the value.
   ['equals', new RegExp(`(?=${spaces.source}${nextAttribute.source})`), 'tag', '""'],
   [beforeValue, /^(?=[ \t\n\f\r]+(?:data|aria)-[-\w]*$)/, 'tag', '""'], // before `data-{{ .Name }}="…"`
-  ['equals and space', nextAttribute, 'tag', '"" '],
-  [beforeValue, spaces, 'equals and space'],
-  [beforeValue, /["']?/, (quote, { valueMode }) => ({ mode: valueMode, quote })],
+  ['equals and space', nextAttribute, 'tag', '"" '], // `bgcolor= {{ if … }}red{{ end }} align="…"`
+  [beforeValue, spaces, 'equals and space'], // `id= "a"`
+  [beforeValue, /["']?/, (quote, { valueMode }) => ({ mode: valueMode, quote })], // any other value: `id="a"`, `id=a`
 
   ['meta', /url[ \t\n\f\r]*=/, 'meta url'],
   ['meta url', /;/, 'meta'],
@@ -112,22 +113,22 @@ const danglingBackslash: Effect = { mistake: 'a backslash would escape what foll
 const inCssLiteral: readonly Mode[] = ['css string', 'css url']
 
 const cssRules: readonly Rule[] = [
-  [['css', ...inCssLiteral], endTag, endElement],
+  [['css', ...inCssLiteral], endTag, endElement], // `</style>`, even in a string, but not `</styles>`
   ['css', /["']/, (closer, { carriedUrl }) => ({ mode: 'css string', closer, url: carriedUrl })],
-  ['css', /(?<![-\w\x80-\uffff])url[ \t\n\f\r]*\([ \t\n\f\r]*["']?/, startCssUrl],
-  [inCssLiteral, /["') \t\n\f\r]/, endCssLiteral],
-  [inCssLiteral, /\\$/, danglingBackslash],
+  ['css', /(?<![-\w\x80-\uffff])url[ \t\n\f\r]*\([ \t\n\f\r]*["']?/, startCssUrl], // `url(`, but not `image-url(`
+  [inCssLiteral, /["') \t\n\f\r]/, endCssLiteral], // the end of `"a"` or `url(a)`
+  [inCssLiteral, /\\$/, danglingBackslash], // `"a\{{ .B }}"`
   // A scheme can still follow escaped white space.
-  [inCssLiteral, /\\(?:[ \t\n\f\r]|0{0,5}(?:[9acd]|20)(?![\da-f]))/, stay],
-  [inCssLiteral, /\\?[?#]/, { url: 'query' }],
-  [inCssLiteral, /[\w/+]+|\\[^<]|./, extendUrl],
+  [inCssLiteral, /\\(?:[ \t\n\f\r]|0{0,5}(?:[9acd]|20)(?![\da-f]))/, stay], // `url(\20{{ .Link }})`, but not `\201c`
+  [inCssLiteral, /\\?[?#]/, { url: 'query' }], // `url(/a?b={{ .C }})`
+  [inCssLiteral, /[\w/+]+|\\[^<]|./, extendUrl], // anything else: `url(/a.png)`
 
   ['css', /\/\*/, 'css /*', ''],
-  ['css /*', /.*?(?:\*\/|(?=<\/style[ \t\n\f/>]))/, 'css', ' '],
-  ['css /*', /.+/, stay, ' '],
+  ['css /*', /.*?(?:\*\/|(?=<\/style[ \t\n\f/>]))/, 'css', ' '], // `/* a */`, or `/* a` before `</style>`
+  ['css /*', /.+/, stay, ' '], // `/* a {{ .B }}`
   ['css', /\/\//, 'css //', ''],
-  ['css //', /.*?(?=[\n\f\r]|<\/style[ \t\n\f/>])/, 'css', ''],
-  ['css //', /.+/, stay, ''],
+  ['css //', /.*?(?=[\n\f\r]|<\/style[ \t\n\f/>])/, 'css', ''], // `// a` before a line break or `</style>`
+  ['css //', /.+/, stay, ''], // `// a {{ .B }}`
 ]
 
 function startCssUrl(start: string): Effect {
@@ -148,33 +149,34 @@ const afterOperand: Effect = { mode: 'js', closer: '', followsOperand: true }
 const inScriptLiteral: readonly Mode[] = ['js string', 'js template', 'js regexp', 'js class']
 
 const scriptRules: readonly Rule[] = [
-  ['js', /\/\*/, 'js /*', ''],
-  ['js /*', /.*?\*\//, 'js', commentAsSpace],
-  ['js /*', /.+/, stay, commentAsSpace],
-  ['js', /\/\/|<!--|-->|#!/, 'js //', ''],
+  ['js', /\/\*/, 'js /*', ''], // `/* a */` is no division or regular expression
+  ['js /*', /.*?\*\//, 'js', commentAsSpace], // `/* a */`
+  ['js /*', /.+/, stay, commentAsSpace], // `/* a {{ .B }}`
+  ['js', /\/\/|<!--|-->|#!/, 'js //', ''], // `// a` and `<!-- a` are comments, not operators
   ['js //', /[\n\r\u2028\u2029]/, 'js'],
   ['js //', /[^\n\r\u2028\u2029]+/, stay, ''],
 
-  ['js', /<\/script(?=[ \t\n\f/>])/, endElement],
-  ['js', /["']/, (closer) => ({ mode: 'js string', closer })],
-  ['js', /`/, 'js template'],
+  ['js', /<\/script(?=[ \t\n\f/>])/, endElement], // `</script>`, but not `</scripts>`
+  ['js', /["']/, (closer) => ({ mode: 'js string', closer })], // `"a"`
+  ['js', /`/, 'js template'], // `a ${b}`
+  // `a / 2`, `= /a/`
   ['js', /\//, (_, { followsOperand }) => (followsOperand ? { followsOperand: false } : 'js regexp')],
-  ['js', /\{/, openBrace],
-  ['js', /\}/, closeBrace],
-  ['js', /\+\+|--|(?<=\d)\./, afterOperand],
+  ['js', /\{/, openBrace], // `if (a) {`
+  ['js', /\}/, closeBrace], // the end of `{ a: 1 }` or `${b}`
+  ['js', /\+\+|--|(?<=\d)\./, afterOperand], // the slash divides in `i++ / 2` and `1. / 2`
   // A stray `</b>` is more likely than a comparison with a regular expression.
-  ['js', /<\/(?=[a-z])|[-+*%=<>&|^!~?:;,.([]/, { followsOperand: false }],
-  ['js', /[\w$]+|\S/, (word) => ({ followsOperand: !operatorWords.test(word) })],
+  ['js', /<\/(?=[a-z])|[-+*%=<>&|^!~?:;,.([]/, { followsOperand: false }], // a slash after `=` or `(` does not divide
+  ['js', /[\w$]+|\S/, (word) => ({ followsOperand: !operatorWords.test(word) })], // anything else: `a`, `)`, `return`
 
   // A browser looks for these even inside a string.
-  [inScriptLiteral, /<(?=\/?script|!--)/, stay, '\\x3C'],
-  [inScriptLiteral, /\\[^<]/, stay],
-  [inScriptLiteral, /\\$/, danglingBackslash],
+  [inScriptLiteral, /<(?=\/?script|!--)/, stay, '\\x3C'], // `"</script>"`, `"<!--"`
+  [inScriptLiteral, /\\[^<]/, stay], // `"a\"b"` is one string
+  [inScriptLiteral, /\\$/, danglingBackslash], // `"a\{{ .B }}"`
   ['js string', /["']/, (quote, { closer }) => (quote === closer ? afterOperand : stay)],
   ['js template', /`/, afterOperand],
   ['js template', /\$\{/, openBrace],
   // As in Alertmanager, the slash of `</script` does not end a regular expression.
-  ['js regexp', /(?<!<)\/|\/(?!script)/, afterOperand],
+  ['js regexp', /(?<!<)\/|\/(?!script)/, afterOperand], // the last slash of `/a</` or `/a</script>/`
   ['js regexp', /\[/, 'js class'],
   ['js class', /\]/, 'js regexp'],
 ]

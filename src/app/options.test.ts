@@ -55,7 +55,7 @@ test('the defaults are those of Alertmanager', () => {
     history: { path: 'data/history.db', retention: 2_592_000_000, maxSize: 1024 ** 3 },
     silences: { maxSilences: 0, maxSilenceSizeBytes: 0, log: false },
     alerts: { gcInterval: 1_800_000, perAlertnameLimit: 0 },
-    dispatch: { maintenanceInterval: 30_000, startDelay: 0 },
+    dispatch: { startDelay: 0 },
     web: {
       listenAddresses: [{ kind: 'tcp', host: undefined, port: 9093, text: ':9093' }],
       configFile: '',
@@ -124,6 +124,7 @@ test.each<[argv: string[], part: (options: Options) => unknown, expected: unknow
     [true, false, 'utf8-strict-mode'],
   ],
   [['--web.ui-path=/x'], ({ warnings }) => warnings, ['No effect: --web.ui-path (the web page is built in)']],
+  [['--dispatch.maintenance-interval=1m'], ({ warnings }) => warnings, [expect.stringMatching(/^No effect: --disp/)]],
   [['--enable-feature=event-recorder'], ({ warnings }) => warnings.length, 1],
 ])('%j', (argv, part, expected) => {
   expect(part(options(argv))).toEqual(expected)

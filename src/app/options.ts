@@ -48,7 +48,7 @@ export interface Options {
     | undefined
   readonly silences: { readonly maxSilences: number; readonly maxSilenceSizeBytes: number; readonly log: boolean }
   readonly alerts: { readonly gcInterval: Duration; readonly perAlertnameLimit: number }
-  readonly dispatch: { readonly maintenanceInterval: Duration; readonly startDelay: Duration }
+  readonly dispatch: { readonly startDelay: Duration }
   readonly web: WebOptions
   /** Undefined if --cluster.listen-address is empty, which disables clustering. */
   readonly cluster: ClusterOptions | undefined
@@ -191,10 +191,7 @@ function readOptions(scanned: Scanned, environment: Environment): Options {
       gcInterval: flags['alerts.gc-interval'],
       perAlertnameLimit: Math.max(flags['alerts.per-alertname-limit'], 0),
     },
-    dispatch: {
-      maintenanceInterval: flags['dispatch.maintenance-interval'],
-      startDelay: Math.max(flags['dispatch.start-delay'], 0),
-    },
+    dispatch: { startDelay: Math.max(flags['dispatch.start-delay'], 0) },
     web: readWebOptions(flags, environment),
     cluster: readClusterOptions(flags, { peerName, scanned }),
     engine: readEngineOptions(flags, { name: peerName, processId: randomPeerName(environment) }),

@@ -21,7 +21,7 @@ test.each<[argv: string[], code: number, stdout: RegExp, stderr: string]>([
   [['version'], 0, new RegExp(`^tocsin, version ${version} `), ''],
   [['--help'], 0, /^usage: tocsin \[serve\] \[<flags>\]\n(.|\n)*--config\.file="alertmanager\.yml"\n/, ''],
   [['--help'], 0, /^usage: (.*\n){5}Commands:\n {2}alert (.*\n){1,40}Server flags:/, ''],
-  [['-h'], 0, /^usage: (?:(?:(?!No effect).)*No effect: ){11}/s, ''],
+  [['-h'], 0, /^usage: (?:(?:(?!No effect).)*No effect: ){12}/s, ''],
   [
     ['help'],
     0,

@@ -103,7 +103,7 @@ export const serverFlags = {
   'dispatch.maintenance-interval': duration({
     default: '30s',
     positive: true,
-    help: 'How often to remove empty groups.',
+    noEffect: 'a group is removed as soon as it is empty',
   }),
   'dispatch.start-delay': duration({
     default: '0s',

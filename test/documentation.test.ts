@@ -1,7 +1,7 @@
 // What the documents promise: their links lead somewhere, their configurations load, and the commands that they name
 // exist.
 
-import { existsSync, globSync, readFileSync } from 'node:fs'
+import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
@@ -88,6 +88,10 @@ test('each release in the changelog begins with its gains, and says whether the 
   const [, ...releases] = read('CHANGELOG.md').split(/^## .*\n\n/m)
   expect(releases.length).toBeGreaterThan(5)
   for (const release of releases) expect(release).toMatch(/^### What you gain\n.*\nVersion \S+ can(?:not)? read this/s)
+})
+
+test.each(readdirSync(join(project, 'test/releases/recorded')))('the changelog names the commit of %s', (release) => {
+  expect(read('CHANGELOG.md')).toMatch(new RegExp(release.replace('-', ' .*')))
 })
 
 test('images and tarballs are named with the version of package.json', () => {

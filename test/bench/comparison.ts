@@ -1,7 +1,7 @@
 // Compares Tocsin with a baseline: another build, or the same build with other flags. Single rounds differ by more than
 // most changes do, so the result is the mean of many pairs of rounds, with its confidence interval.
 
-import { figure } from './report/figures.ts'
+import { figure, unitAfter } from './report/figures.ts'
 import type { ScenarioResult } from './result.ts'
 import { type RunOptions, runScenario } from './rounds.ts'
 import type { Scenario } from './scenario.ts'
@@ -60,10 +60,12 @@ function lineAbout(
   unit: string,
   pairs: readonly (readonly [baseline: number, candidate: number])[],
 ): string {
-  const [baseline, candidate] = [0, 1].map((side) => figure(median(pairs.map((pair) => pair[side] as number))))
+  const [baseline = '', candidate = ''] = [0, 1].map((side) =>
+    figure(median(pairs.map((pair) => pair[side] as number))),
+  )
   const { mean, interval } = meanRatio(pairs.map(([from, to]) => to / from))
   const range = interval === undefined ? '' : ` (95 % interval: ${change(interval[0])} to ${change(interval[1])})`
-  return `${title}: ${baseline} → ${candidate} ${unit}, ${change(mean)}${range}`
+  return `${title}: ${baseline} → ${candidate} ${unitAfter(candidate, unit)}, ${change(mean)}${range}`
 }
 
 /** `+4.5 %` for the ratio 1.045. A dash if there is no ratio, because a value was 0 or was not measured. */

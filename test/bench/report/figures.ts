@@ -22,7 +22,14 @@ export function medianAndRange(values: readonly number[]): string {
 
 /** Like `medianAndRange`, followed by the unit if anything was measured. */
 export function withUnit(values: readonly number[], unit: string): string {
-  return values.length === 0 ? '–' : `${medianAndRange(values)} ${unit}`
+  if (values.length === 0) return '–'
+  const amount = medianAndRange(values)
+  return `${amount} ${unitAfter(amount, unit)}`
+}
+
+/** Puts a unit that is a word into the singular after 1: `1 task` and `1 alert/s`, but `1 ms`. */
+export function unitAfter(amount: string, unit: string): string {
+  return amount === '1' ? unit.replace(/^([a-z]{3,})s\b/, '$1') : unit
 }
 
 /** `12.3×`, or a dash if there is nothing to compare with. */

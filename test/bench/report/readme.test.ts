@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { roundedFigure, withFigures } from './readme.ts'
 
-const figures = ['901', '9.02', '0.91', '0.92', '0.93', '0.94', '903', '904', '90.5', '906', '907', '9,080']
+const figures = ['901', '9.02', '903', '904', '90.5', '906', '907', '9,080']
 
 test.each(['README.md', 'README.zh-CN.md'])('%s gets the new figures in order, and keeps its wording', (name) => {
   const before = readFileSync(new URL(`../../../${name}`, import.meta.url), 'utf8')
   const after = withFigures(before, figures)
   expect(after).toMatch(
-    /1,000.*901 MiB.*9\.02 MiB.*\n.*CPU.*0\.91 .*0\.92 .*0\.93 .*0\.94 .*\n.*100,000.*903 MiB.*904 MiB.*\n.*10,000.*90\.5 .*906 .*\n.*907 .*9,080 /,
+    /1,000.*901 MiB.*9\.02 MiB.*\n.*CPU.* 1 ?%.*\n.*100,000.*903 MiB.*904 MiB.*\n.*10,000.*90\.5 .*906 .*\n.*907 .*9,080 /,
   )
   const words = (text: string) => text.replace(/\d[\d,.]*/g, '')
   expect(words(after)).toBe(words(before))

@@ -16,11 +16,9 @@ interface Comparison {
   readonly digits: number
 }
 
-/** In the order of the READMEs. */
+/** In the order of the READMEs. They omit the day's CPU time, because which server needs less varies between runs. */
 const comparisons: readonly Comparison[] = [
   { scenario: 'day', title: /at the end of the day/, digits: 2 },
-  { scenario: 'day', title: /each minute of the day/, digits: 2 },
-  { scenario: 'day', title: /only scrapes/, digits: 1 },
   { scenario: 'memory', title: /100,000/, digits: 2 },
   { scenario: 'reads', title: /^GET \/alerts, 10,000 alerts$/, digits: 1 },
   { scenario: 'storm-10k-webhook', title: /other team's page/, digits: 1 },

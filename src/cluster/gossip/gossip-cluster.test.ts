@@ -218,10 +218,8 @@ test('a port that is in use matters only to an instance with peers', async () =>
   const instances = new Instances()
   instances.network.opener = () => () => Promise.reject(new Error('address already in use'))
   expect((await instances.start('10.0.0.1')).cluster.state).toBe('ready')
-  const start = instances.start('10.0.0.1', {
-    peers: [{ host: '10.0.0.2', port: '9094' }],
-    advertiseAddress: { host: '10.0.0.1', port: '9094' },
-  })
+  const peers = [{ host: '10.0.0.2', port: '9094' }]
+  const start = instances.start('10.0.0.1', { peers, advertiseAddress: { host: '10.0.0.1', port: '9094' } })
   await expect(start).rejects.toThrow('cannot use :9094 (--cluster.listen-address): address already in use')
 })
 

@@ -36,7 +36,6 @@ const mailbox = `(?:${bareAddress}|${opening}${bareAddress}>)${comments}`
 const groupEnd = `;${comments}`
 // In an invalid mailbox, `"Jane Doe"` without a `<` before it is taken for a display name.
 const upToAtSign = `(?:${opening}${localPart}|${localPartWithoutSpace})`
-const wordShapes = new RegExp(word, 'g')
 const nameShapes = new RegExp(`${displayName}(?=[<:])`, 'g')
 
 /** An entry of the list is a mailbox or a group. A member is a mailbox in a group. */
@@ -94,7 +93,7 @@ export function findNames(text: string): readonly NameInList[] {
   const offset = (index: number): number => tokens.offsets[index] ?? text.length
   const names: NameInList[] = []
   for (const { 0: shape, index } of tokens.shape.matchAll(nameShapes)) {
-    const words = Array.from(shape.matchAll(wordShapes), (match) => tokenValue(tokens, index + match.index))
+    const words = Array.from(shape.matchAll(new RegExp(word, 'g')), (match) => tokenValue(tokens, index + match.index))
     names.push({ start: offset(index), end: offset(index + shape.length), name: words.join(' ') })
   }
   for (const { index } of tokens.shape.matchAll(/c/g)) {

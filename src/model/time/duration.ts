@@ -9,7 +9,6 @@ import { type Duration, day, hour, minute, second } from './instant.ts'
 const nanosecondsPerMillisecond = 1_000_000n
 /** Go counts nanoseconds in an int64, which is enough for 292 years. */
 const maxDuration = Number((2n ** 63n - 1n) / nanosecondsPerMillisecond)
-const maxUint64 = 2n ** 64n - 1n
 
 /** The units in the order in which a duration has to list them. */
 const prometheusUnits = [
@@ -35,15 +34,14 @@ export function parseDuration(text: string): Duration {
   if (text === '0') return 0
   const [valid = '', ...amounts] = validStart.exec(text) ?? []
   if (valid !== text || amounts.some(exceedsUint64)) throw new Error(syntaxError(text, text.slice(valid.length)))
-  let total = 0
-  for (const [index, { milliseconds }] of prometheusUnits.entries()) total += Number(amounts[index] ?? 0) * milliseconds
+  const total = prometheusUnits.reduce((sum, { milliseconds }, at) => sum + Number(amounts[at] ?? 0) * milliseconds, 0)
   if (total > maxDuration) throw new Error('duration out of range')
   return total
 }
 
 /** Tests the Number first, because converting a million digits to a BigInt is slow. */
 function exceedsUint64(digits = '0'): boolean {
-  return Number(digits) === Number.POSITIVE_INFINITY || BigInt(digits) > maxUint64
+  return Number(digits) === Number.POSITIVE_INFINITY || BigInt(digits) >= 2n ** 64n
 }
 
 /** Describes the mistake at the start of `rest`, which follows the valid part of the text. */
@@ -63,8 +61,7 @@ export function formatDuration(duration: Duration): string {
   if (total === 0) return '0s'
   const units = prometheusUnits.filter((each) => !each.onlyWithoutRemainder || total % each.milliseconds === 0)
   const parts = units.map(({ unit, milliseconds }, index) => {
-    const larger = units[index - 1]
-    const amount = Math.floor((larger === undefined ? total : total % larger.milliseconds) / milliseconds)
+    const amount = Math.floor((total % (units[index - 1]?.milliseconds ?? Number.POSITIVE_INFINITY)) / milliseconds)
     return amount === 0 ? '' : `${amount}${unit}`
   })
   return (duration < 0 ? '-' : '') + parts.join('')

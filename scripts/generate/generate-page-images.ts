@@ -59,7 +59,11 @@ const pictures: readonly Picture[] = [
     name: 'alerts',
     variants: { light: readme, chinese: { ...readme, locale: 'zh-CN' } },
     url: '/alerts',
-    prepare: (page) => page.getByRole('search').waitFor(),
+    // The menu and the tab of the rotas appear after the list.
+    prepare: async (page) => {
+      await page.getByRole('button', { name: /^(View|视图)/ }).waitFor()
+      await page.getByRole('link', { name: /^(On call|值班)/ }).waitFor()
+    },
   },
   {
     name: 'alert',

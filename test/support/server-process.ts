@@ -22,7 +22,7 @@ export class ServerProcess {
   }
 }
 
-export function clockOf(process: ServerProcess, clock: Clock): Clock {
+export function clockOf(process: Pick<ServerProcess, 'hasEnded'>, clock: Clock): Clock {
   return {
     now: () => clock.now(),
     onStep: (listener) =>
@@ -38,7 +38,7 @@ export function clockOf(process: ServerProcess, clock: Clock): Clock {
 }
 
 /** The same storage for one process. A killed process does not write any more: its writes never resolve. */
-export function storageOf(process: ServerProcess, storage: Storage): Storage {
+export function storageOf(process: Pick<ServerProcess, 'hasEnded'>, storage: Storage): Storage {
   const never = new Promise<void>(() => {})
   return gatedStorage(storage, async () => {
     if (process.hasEnded) await never

@@ -44,8 +44,9 @@ async function replaceStaleSeeds(): Promise<void> {
       const found = (await seedThatNotices(name, seed, seed)) ?? (await seedThatNotices(name, 1, 5000))
       process.stdout.write(`${name}: ${found === seed ? seed : `${seed} -> ${found ?? 'none up to 5000'}`}\n`)
       if (found === undefined) process.exitCode = 1
-      const place = new RegExp(`(?<=${RegExp.escape(name)}['"]: \\{\\s+seed: )\\d+`)
-      writeFileSync(faultsFile, readFileSync(faultsFile, 'utf8').replace(place, `${found ?? seed}`))
+      const source = readFileSync(faultsFile, 'utf8')
+      const at = source.indexOf(name)
+      writeFileSync(faultsFile, source.slice(0, at) + source.slice(at).replace(/seed: \d+/, `seed: ${found ?? seed}`))
     }
   })
 }

@@ -18,8 +18,16 @@ export function parseReply(response: string): SmtpReply {
 export function isPermanent({ status, text }: SmtpReply): boolean {
   if (status < 500 || (status === 552 && /\b5\.5\.3\b|too many recipients/i.test(text))) return false
   // Each line of a long reply repeats the codes, even in the middle of a sentence.
-  const words = text.replace(/ 5\d\d[ -](?:5\.\d+\.\d+ +)?/g, ' ')
-  return !/frequency limit|too many (?:messages|(?:e-?)?mails)|try again later/i.test(words)
+  const words = withoutAddresses(text.replace(/ 5\d\d[ -](?:5\.\d+\.\d+ +)?/g, ' '))
+  return !rateLimit.test(words) && !/frequency limit|too many (?:messages|(?:e-?)?mails)|try again later/i.test(words)
+}
+
+/** Matches `rate limit`, `rate-limited`, `sender_rate_limit` and `RateLimitExceeded`, but not `corporate limit`. */
+const rateLimit = /(?:(?<![a-z])rate[ _.-]{1,8}|rate)limit/i
+
+/** An address may contain any word, as in `550 <ratelimit@example.org>: User unknown`. */
+function withoutAddresses(text: string): string {
+  return text.replace(/\S{1,64}@\S*/g, '')
 }
 
 /**
@@ -28,7 +36,7 @@ export function isPermanent({ status, text }: SmtpReply): boolean {
  */
 export function isBlocked(reply: SmtpReply): boolean {
   if (!isPermanent(reply)) return false
-  const words = reply.text.replace(/\S{1,64}@\S*/g, '')
+  const words = withoutAddresses(reply.text)
   if (/\b(?:content|attachment|urls?|account|mailbox|authenticat\w+)\b/i.test(words)) return false
   const namesList = /\b(?:(?:block|black|deny)[ -]?list|spamhaus|spamcop|rbl\b|dnsbl\b)/i.test(words)
   if (!namesList && !/\b(?:blocked|banned|poor reputation)\b/i.test(words)) return false

@@ -178,6 +178,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
       logger,
       random,
       scheduler,
+      storage,
       tables: sharedTables(options, parts),
       version: build.version,
       configHash: () => membership.configHash,

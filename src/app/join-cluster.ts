@@ -18,7 +18,7 @@ import type { MetricGroup } from '../platform/telemetry/exposition.ts'
 import type { ClusterOptions, Options } from './options.ts'
 import type { Ports } from './ports.ts'
 
-type JoinContext = ClusterContext & Pick<Services, 'logger'>
+type JoinContext = ClusterContext & Pick<Services, 'logger' | 'storage'>
 
 /**
  * Starts to look for the other instances, unless clustering is disabled. Instances can read all alerts and create any

@@ -42,3 +42,9 @@ export const slowMailAfter: Duration = minute
 
 /** Of an escalation step, for a message to the route's receiver that is under way. */
 export const maxHeadStart: Duration = 5 * second
+
+/**
+ * For the replicas that had joined one without `--cluster.peer`, after its restart. They look for their peers every 15
+ * seconds, and the rest is for the exchange of the state.
+ */
+export const maxRejoinWait: Duration = 17 * second

@@ -253,6 +253,10 @@ function logCluster({ logger }: LogListenerOptions): Listeners {
   const conflicts = logger.throttled()
   return {
     'cluster settled': ({ members, took }) => logger.info('Cluster settled', { members, tookMs: Math.round(took) }),
+    'cluster members awaited': () =>
+      logger.info('Notifications wait until a replica joins this one again', {
+        hint: 'With --cluster.peer, this replica would look for the others itself.',
+      }),
     'cluster engine changed': ({ problem }) => {
       if (problem === undefined) logger.info('Connected to the engine of the cluster')
       else logger.warn('The engine of the cluster cannot be used', { err: problem })

@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { VirtualPeers } from '../../../test/support/cluster/virtual-peers.ts'
 import { faultyStorage } from '../../../test/support/storage/faulty-storage.ts'
+import { memoryStorage } from '../../../test/support/storage/memory-storage.ts'
 import { entryKey } from '../../alerting/notification-log/log-entry.ts'
 import { NotificationLog } from '../../alerting/notification-log/notification-log.ts'
 import { SilenceStore } from '../../alerting/silences/silence-store.ts'
@@ -10,6 +11,7 @@ import { LabelSet } from '../../model/labels/label-set.ts'
 import { Matcher } from '../../model/matchers/matcher.ts'
 import { day, hour, minute, second } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import type { Storage } from '../../platform/storage/storage.ts'
 import { encodeAlive, protocolVersions } from '../memberlist/message.ts'
 import { sharedNotificationLog } from '../tables/shared-notification-log.ts'
 import { sharedSilences } from '../tables/shared-silences.ts'
@@ -21,7 +23,7 @@ const integration = { receiver: 'team', name: 'webhook', index: 0 }
 /** Instances that share silences and notification logs, in virtual time. */
 class Instances extends VirtualPeers {
   /** Starts an instance that has a host name. */
-  async start(name: string, options: Partial<GossipOptions> = {}) {
+  async start(name: string, options: Partial<GossipOptions> = {}, markerStorage?: Storage) {
     const { clock, scheduler } = this
     const bus = new EventBus()
     const events: TocsinEvent[] = []
@@ -41,7 +43,7 @@ class Instances extends VirtualPeers {
       sharedSilences({ silences, scheduler, onProblem: (error) => bus.emit({ type: 'gossip invalid', error }) }),
       sharedNotificationLog({ notificationLog, scheduler, labelsOf: () => alert }),
     ]
-    const cluster = await this.open(name, { tables, bus }, options)
+    const cluster = await this.open(name, { tables, bus, storage: markerStorage ?? storage }, options)
     const silence = async (comment = ''): Promise<string> => {
       const result = await silences.set({
         matchers: [new Matcher('=', 'alertname', 'A')],
@@ -221,6 +223,75 @@ test('a port that is in use matters only to an instance with peers', async () =>
   const peers = [{ host: '10.0.0.2', port: '9094' }]
   const start = instances.start('10.0.0.1', { peers, advertiseAddress: { host: '10.0.0.1', port: '9094' } })
   await expect(start).rejects.toThrow('cannot use :9094 (--cluster.listen-address): address already in use')
+})
+
+describe('an instance without peers', () => {
+  /** b has a as its peer. Returns after a has stopped. */
+  async function stopJoined() {
+    const instances = new Instances()
+    const storage = memoryStorage()
+    for (const [index, name] of ['a', 'b'].entries()) instances.hosts.set(name, [`10.0.0.${index + 1}`])
+    const start = (options = {}) => instances.start('a', { peers: [], ...options }, storage)
+    const stop = async ({ cluster }: Instance) => {
+      await Promise.all([cluster[Symbol.asyncDispose](), instances.clock.advance(5 * second)])
+    }
+    const a = await start()
+    const b = await instances.start('b')
+    await instances.clock.advance(5 * second)
+    await stop(a)
+    return { instances, start, stop, b }
+  }
+  const settledAfter = ({ events }: Instance) => events.find((event) => event.type === 'cluster settled')?.took
+
+  test('waits after a restart until a member has joined again, and has its silences then', async () => {
+    const { instances, start, b } = await stopJoined()
+    const id = await b.silence()
+    instances.network.unreachable.add('10.0.0.2')
+    const a = await start()
+    let hasSilence: boolean | undefined
+    void a.cluster.turns.settling?.()?.then(() => (hasSilence = a.silences.get(id) !== undefined))
+    await instances.clock.advance(14 * second)
+    expect(a.cluster.state).toBe('settling')
+    instances.network.unreachable.clear()
+    await instances.clock.advance(2 * second)
+    expect([a.cluster.state, hasSilence]).toEqual(['ready', true])
+  })
+
+  test('waits only once if it stays alone, and a stop during the wait does not count', async () => {
+    const { instances, start, stop, b } = await stopJoined()
+    await stop(b)
+    const waits: (number | undefined)[] = []
+    for (const uptime of [10 * second, minute, minute]) {
+      const a = await start({ reconnectInterval: hour })
+      await instances.clock.advance(uptime)
+      waits.push(settledAfter(a))
+      await stop(a)
+    }
+    expect(waits).toEqual([undefined, 17 * second, 0])
+  })
+
+  test('waits no longer than the settle timeout', async () => {
+    const { instances, start, stop, b } = await stopJoined()
+    await stop(b)
+    const a = await start({ settleTimeout: 5 * second })
+    await instances.clock.advance(minute)
+    expect(settledAfter(a)).toBe(5 * second)
+  })
+
+  test('does not wait if it was never joined, or had peers when it was', async () => {
+    const instances = new Instances()
+    const storage = memoryStorage()
+    for (const [index, name] of ['a', 'b'].entries()) instances.hosts.set(name, [`10.0.0.${index + 1}`])
+    const members = [await instances.start('a', {}, storage), await instances.start('b')]
+    await instances.clock.advance(minute)
+    await Promise.all([
+      ...members.map(({ cluster }) => cluster[Symbol.asyncDispose]()),
+      instances.clock.advance(minute),
+    ])
+    const alone = [await instances.start('a', { peers: [] }, storage), await instances.start('b', { peers: [] })]
+    await instances.clock.advance(second)
+    expect(alone.map(settledAfter)).toEqual([0, 0])
+  })
 })
 
 test('an instance is found again after it was unreachable, and when its name has a new address', async () => {

@@ -3,10 +3,12 @@
 
 import { type HostPort, joinHostPort } from '../../formats/go/host-port.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
+import { maxRejoinWait } from '../../model/longest-waits.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import { pause } from '../../platform/event-loop/clock.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
 import type { HostResolver } from '../../platform/network/dns/host-resolver.ts'
+import type { Storage } from '../../platform/storage/storage.ts'
 import { ClosableClock } from '../closable-clock.ts'
 import { type Cluster, type ClusterContext, type ClusterMember, type GossipFigures, headStart } from '../cluster.ts'
 import { clusterOfOne } from '../cluster-of-one.ts'
@@ -18,6 +20,7 @@ import { openTransport } from '../memberlist/transport.ts'
 import { onResumed } from '../on-resumed.ts'
 import { discoverAddress, isAnyAddress } from './advertised-address.ts'
 import { GossipTurns } from './gossip-turns.ts'
+import { JoinedMarker } from './joined-marker.ts'
 import { observedTransport } from './observed-transport.ts'
 import { addressText, PeerFinder } from './peer-finder.ts'
 import { maxPacketMessage, sendDirectly } from './send-directly.ts'
@@ -54,6 +57,7 @@ export interface GossipOptions {
 
 export interface GossipClusterOptions extends GossipOptions, ClusterContext {
   readonly resolver: Pick<HostResolver, 'resolve'>
+  readonly storage: Storage
   /** Undefined for a cluster without TLS. */
   readonly tls?: TransportTls | undefined
   readonly openTransport?: typeof openTransport
@@ -150,6 +154,9 @@ class GossipCluster implements Cluster {
   readonly #list: Memberlist
   readonly #state: SharedState
   readonly #peers: PeerFinder
+  /** Undefined if the command line has peers. */
+  readonly #marker: JoinedMarker | undefined
+  readonly #firstJoin = Promise.withResolvers<void>()
   /** When each of the other members has joined, as far as this instance knows. */
   readonly #joinedAt = new Map<string, Instant>()
   readonly channel: TocsinChannel
@@ -168,6 +175,7 @@ class GossipCluster implements Cluster {
     this.#state = state
     this.#startedAt = options.clock.now()
     this.#peers = new PeerFinder({ ...options, list })
+    this.#marker = options.peers.length === 0 ? new JoinedMarker(options.storage) : undefined
     this.#settleBy(() => this.#joinPeers())
     onResumed(options.clock, () => this.#settleBy(() => this.#catchUp()))
     const log = options.tables.find(({ kind }) => kind === 'notification log')
@@ -270,6 +278,10 @@ class GossipCluster implements Cluster {
       this.#joinedAt.set(member.name, this.#options.clock.now())
       this.#peers.memberJoined(member)
     }
+    if (type === 'joined' && this.hasOthers) {
+      this.#marker?.set(this.#options.clock.now())
+      this.#firstJoin.resolve()
+    }
     if (type === 'left') this.#peers.memberLeft(member, member.status === 'left')
     this.turns.membersChanged()
     this.channel.memberChanged(event)
@@ -330,17 +342,31 @@ class GossipCluster implements Cluster {
     await Promise.race([exchanged, pause(this.#options.clock, exchangePatience)])
   }
 
-  /** Joins the peers of the command line. Waits at most `settleTimeout` for peers that do not answer yet. */
+  /**
+   * Joins the peers of the command line, or without any, waits for the members that had joined an earlier process.
+   * Takes at most `settleTimeout`.
+   */
   async #joinPeers(): Promise<void> {
     const { clock, bus, settleTimeout } = this.#options
     const startedAt = clock.now()
-    const joined = this.#peers.joinAll().then(() => this.#caughtUp())
-    await Promise.race([joined, pause(clock, settleTimeout)])
+    const wasJoined = this.#marker?.wasSet === true
+    const found = wasJoined ? this.#awaitFormerMembers() : this.#peers.joinAll()
+    const limit = wasJoined ? Math.min(settleTimeout, maxRejoinWait) : settleTimeout
+    await Promise.race([found.then(() => this.#caughtUp()), pause(clock, limit)])
+    // Not earlier, because the next start must wait too if this process is killed during the wait.
+    if (wasJoined && !this.hasOthers) this.#marker?.remove()
     this.#isSettled = true
     // The incarnation of a Tocsin begins with the second of its start, and that of an Alertmanager with 1.
     if (this.#others().some(({ incarnation }) => incarnation * second < startedAt - headStart))
       bus.emit({ type: 'running cluster joined' })
     bus.emit({ type: 'cluster settled', members: this.#list.members.length, took: clock.now() - startedAt })
+  }
+
+  /** Resolves when a member has joined, and this one has its state. The member is known before its state is merged. */
+  async #awaitFormerMembers(): Promise<void> {
+    this.#options.bus.emit({ type: 'cluster members awaited' })
+    await this.#firstJoin.promise
+    await Promise.allSettled(this.#others().map((member) => this.#list.exchange(member)))
   }
 }
 

@@ -306,6 +306,8 @@ export type TocsinEvent =
    * while this one was down.
    */
   | { readonly type: 'running cluster joined' }
+  /** Emitted at the start of an instance without peers that others had joined. */
+  | { readonly type: 'cluster members awaited' }
   | {
       /**
        * Emitted when this instance has finished looking for the other instances of its cluster. From then on, it may

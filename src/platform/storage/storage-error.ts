@@ -153,3 +153,8 @@ function codeOf(thrown: unknown): SystemErrorCode {
   if (code === 'SQLITE_FULL' || code === 'ENOSPC' || code === 'EDQUOT') return 'full'
   return 'unwritable'
 }
+
+/** Ignores a StorageError, because the storage has already reported it. Rethrows any other error. */
+export function ignoreStorageError(error: unknown): void {
+  if (!(error instanceof StorageError)) throw error
+}

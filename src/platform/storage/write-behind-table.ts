@@ -6,7 +6,7 @@ import { type Duration, second } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../event-loop/clock.ts'
 import { CompactedLog, maxSegmentRows, type Patch, type Segment, type SegmentFormat } from './compacted-log.ts'
 import type { Storage } from './storage.ts'
-import { StorageError } from './storage-error.ts'
+import { ignoreStorageError } from './storage-error.ts'
 
 /** The time after which a failed write is retried, unless `flush` is called earlier. */
 const retryInterval: Duration = 10 * second
@@ -258,9 +258,4 @@ function firstOf(keys: ReadonlySet<string> | ReadonlyMap<string, unknown>, count
     first.push(key)
   }
   return first
-}
-
-/** Ignores a StorageError, because the storage has already reported it. Rethrows any other error. */
-function ignoreStorageError(error: unknown): void {
-  if (!(error instanceof StorageError)) throw error
 }

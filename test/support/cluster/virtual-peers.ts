@@ -5,8 +5,10 @@ import { type GossipOptions, openGossipCluster } from '../../../src/cluster/goss
 import { EventBus } from '../../../src/model/events/event-bus.ts'
 import { hour, minute, second } from '../../../src/model/time/instant.ts'
 import { FairScheduler } from '../../../src/platform/event-loop/fair-scheduler.ts'
+import type { Storage } from '../../../src/platform/storage/storage.ts'
 import { ManualClock } from '../manual-clock.ts'
 import { randomNumbers } from '../random.ts'
+import { memoryStorage } from '../storage/memory-storage.ts'
 import { VirtualNetwork } from './virtual-network.ts'
 
 export class VirtualPeers {
@@ -20,7 +22,11 @@ export class VirtualPeers {
   /** Opens the cluster for a peer that has a host name. All peers look for all host names. */
   open(
     name: string,
-    { tables = [], bus = new EventBus() }: { readonly tables?: readonly SharedTable[]; readonly bus?: EventBus },
+    {
+      tables = [],
+      bus = new EventBus(),
+      storage = memoryStorage(),
+    }: { readonly tables?: readonly SharedTable[]; readonly bus?: EventBus; readonly storage?: Storage },
     options: Partial<GossipOptions> = {},
   ): Promise<Cluster> {
     const { clock, network, hosts, scheduler } = this
@@ -34,6 +40,7 @@ export class VirtualPeers {
         resolve: async (host) => (hosts.get(host) ?? [host]).map((address) => ({ address, family: 4 as const })),
       },
       tables,
+      storage,
       version: '1.2.3',
       correctClock: () => undefined,
       openTransport: (_, handlers) => network.opener(ip)(handlers),

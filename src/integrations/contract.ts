@@ -176,7 +176,7 @@ export type SendResult =
       readonly after?: Duration
       /** True if the service has refused the login or the connection, and would refuse that of any other attempt. */
       readonly isClientRefused?: true
-      /** True if the response is not a clear rejection, so that a shorter version might be a duplicate. */
+      /** True if the service may have handled the message all the same, as when its response got lost. */
       readonly mayHaveArrived?: true
     }
 

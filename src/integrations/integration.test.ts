@@ -67,7 +67,12 @@ describe('an attempt', () => {
     [
       'no response',
       { error: 'Post "<redacted>": gone' },
-      { sent: false, retry: true, reason: 'other', error: 'Post "<redacted>": gone' },
+      { sent: false, retry: true, reason: 'other', error: 'Post "<redacted>": gone', mayHaveArrived: true },
+    ],
+    [
+      'no connection',
+      { error: 'Post "<redacted>": refused', isUnsent: true as const },
+      { sent: false, retry: true, reason: 'other', error: 'Post "<redacted>": refused' },
     ],
   ])('with %s', async (_, outcome, result) => {
     const { integration } = build(async () => outcome)
@@ -103,6 +108,7 @@ describe('an attempt', () => {
       retry: true,
       reason: 'other',
       error: 'Post "<redacted>": late: configured webhook timeout reached (1.5s)',
+      mayHaveArrived: true,
     })
   })
 

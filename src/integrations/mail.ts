@@ -73,6 +73,8 @@ export type MailResult =
       readonly retry: boolean
       /** What the server has refused: the login, a further connection, or with a 5xx all recipients or the content. */
       readonly refused?: Refusal
+      /** True if the text of the mail was sent, and the server has not replied to it. */
+      readonly mayHaveArrived?: true
       /** The error message for the log, without secrets. */
       readonly error: string
     }

@@ -188,6 +188,11 @@ export interface Delivery {
   readonly acknowledgedUntil?: Instant | undefined
   /** When the integration was last notified of the group. Undefined if the notification log has no entry. */
   readonly lastNotified?: Instant
+  /**
+   * When one of the alerts has last fired again, if its earlier resolution is not in the notification log. If an alert
+   * flaps while no attempt is confirmed, only this time tells its notifications apart.
+   */
+  readonly returnedAt?: Instant
   /** What the integration stored with the group's last message. Undefined for the first notification. */
   readonly previous?: DeliveryData
 }

@@ -33,6 +33,7 @@ test.each<readonly [number, string]>([
   ],
   ...[10, 11, 12].map((row) => [row, `${waits.maxResendWait / minute} minutes`] as const),
   [13, `${waits.maxHeadStart / second} seconds`],
+  [17, `${waits.maxRejoinWait / second} seconds`],
 ])('delay %i has the time that the server uses', (number, time) => {
   expect(delays.split('\n').find((line) => line.startsWith(`| ${number} |`))).toContain(`| ${time}`)
 })

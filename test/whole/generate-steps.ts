@@ -36,6 +36,8 @@ export function inOrder(steps: readonly Step[]): readonly Step[] {
   return steps.toSorted((one, other) => one.at - other.at)
 }
 
+const outageAnswers = [403, 403, 'hang', 504, 429, 429, 503, 503, 503, 504, 'hang', 'hang', 'slow', 'slow'] as const
+
 /** Returns a step, and those that undo it later. */
 type StepMaker = (at: number) => readonly Step[]
 
@@ -123,16 +125,25 @@ function stepMakers({ dice, tempo, members, setup: first, setups }: Circumstance
     ]
   }
 
+  /** An alert is sent before an outage, resolves at its start, and returns after the next flush. */
+  const flapDuring = (from: number, to: number): readonly Step[] => {
+    const firstAt = from - setup.groupWait - setup.groupInterval - 3
+    if (firstAt < 0 || to - from <= setup.groupInterval) return []
+    const alert = posted()
+    return [...episodeOf(alert, firstAt, from + 1), { at: from + setup.groupInterval + 2, do: 'fire', alert }]
+  }
   const outageOf =
     (receivers: readonly string[]): StepMaker =>
     (at) => {
       const kind = dice.oneIn(4) && { kind: 'webhook' as const }
       const where = { receiver: dice.pick(receivers), ...kind, ...(dice.oneIn(2) && who()) }
       const end = dice.oneIn(8) ? at + dice.pick(tempo.pause) : later(later(at))
+      const answer = dice.pick(outageAnswers)
       return [
-        { at, do: 'answer', ...where, with: dice.pick([403, 403, 429, 503, 503, 'hang', 'slow']) },
+        { at, do: 'answer', ...where, with: answer },
         { at: end, do: 'answer', ...where, with: 200 },
         ...(dice.oneIn(2) ? [{ at: end + 2, do: 'resend', ...who() } as const] : []),
+        ...(answer === 'hang' || answer === 504 ? flapDuring(at, end) : []),
       ]
     }
   const outage = outageOf(['chat', 'chat', 'chat', 'pager', 'pager', 'sms', 'notices'])

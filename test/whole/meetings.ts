@@ -58,6 +58,7 @@ function faultTimes({ messages, events }: Trace): Record<string, readonly number
     outage: answered(503),
     throttling: answered(429),
     hang: answered('hang'),
+    'status 504': answered(504),
     reload: happened(({ type }) => type === 'reloaded'),
     stop: happened((event) => event.type === 'stopped' && !event.isKilled),
     kill: happened((event) => event.type === 'stopped' && event.isKilled),

@@ -28,6 +28,12 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     right: 'stillFiring === undefined ||',
     wrong: 'true ||',
   },
+  'a resolution without a response hides the next outage': {
+    seed: 295,
+    file: 'alerting/delivery/retries/outgoing.ts',
+    right: 'if (this.#resolving) notificationLog',
+    wrong: 'if (false) notificationLog',
+  },
   'a repeat comes half an interval late': {
     seed: 19,
     file: 'alerting/delivery/deduplication/notification-reason.ts',

@@ -65,7 +65,9 @@ export class Receivers {
           const status = await receive(address.replace(/@.*/, '/email'), Buffer.concat(data).toString(), signal)
           if (status === 200) return { sent: true }
           const refused = status === 403 ? 'mail' : status === 429 ? 'login' : undefined
-          return { sent: false, retry: status !== 403, error: `${status}`, ...(refused && { refused }) }
+          const failure = { sent: false, retry: status !== 403, error: `${status}` } as const
+          if (status === undefined || status === 504) return { ...failure, mayHaveArrived: true }
+          return { ...failure, ...(refused && { refused }) }
         },
       },
     }

@@ -104,8 +104,11 @@ export interface Integration {
   readonly maxAlerts?: number
 }
 
-/** `slow` accepts a request at once, but answers some seconds later. */
-export type Answer = 200 | 403 | 429 | 503 | 'hang' | 'slow'
+/**
+ * `slow` accepts a request at once, but answers some seconds later. With `hang` and 504, the service may have handled
+ * the request. In place of a 504, a mail server closes the connection after the text.
+ */
+export type Answer = 200 | 403 | 429 | 503 | 504 | 'hang' | 'slow'
 
 /** The header Retry-After of a 429. A mail server refuses the login instead. */
 export const retryAfter = 3600

@@ -187,6 +187,11 @@ export function isAccepted({ answer }: Message): boolean {
   return answer === 200 || answer === 'slow'
 }
 
+/** Whether the service may have handled a message that it has not accepted. */
+export function isInDoubt({ answer }: Message): boolean {
+  return answer === 'hang' || answer === 504
+}
+
 /** How long after a partition has healed the members must have each other's state. */
 export const healingTime = 20_000
 

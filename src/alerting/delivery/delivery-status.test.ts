@@ -89,7 +89,7 @@ test.each<[string, Scene, DeliveryStatus]>([
     sent([db1], { data: withRefusal({}, 'dba@: 550') }),
     { ...named, refusal: 'dba@: 550' },
   ],
-  ['may have resolved under a silence', sent([db1], { withheld: [db1] }), { ...named, resolvedWhileSuppressed: true }],
+  ['may have resolved under a silence', sent([db1], { withheld: [db1] }), { ...named, resolvedSince: true }],
   ['is named as resolved', sent([db1Resolved]), { ...named, alertStatus: 'resolved' }],
   ['is not named as resolved without send_resolved', { ...sent([db1Resolved]), sendsResolved: false }, none],
   [
@@ -171,7 +171,7 @@ test.each<[string, DeliveryStatus, string]>([
   ['not sent', none, ''],
   ['named', named, 'firingMessage hasCurrentEpisode isOpen'],
   ['named as resolved', { ...named, alertStatus: 'resolved' }, ''],
-  ['named in an earlier episode', { ...named, resolvedWhileSuppressed: true }, 'isOpen'],
+  ['named in an earlier episode', { ...named, resolvedSince: true }, 'isOpen'],
   ['held as new', held, 'hasCurrentEpisode isOpen isOnlyHeld awaitsFirstAttempt'],
   ['held in a digest that has failed', { ...held, isRetried: true }, 'hasCurrentEpisode isOpen isOnlyHeld'],
   ['held in a digest under way', { ...held, isBeingSent: true }, 'hasCurrentEpisode isOpen awaitsFirstAttempt'],

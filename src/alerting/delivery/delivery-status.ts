@@ -49,10 +49,10 @@ export interface Accepted {
   /** Present if some recipients of a mail were refused permanently: which, and why. */
   readonly refusal?: string
   /**
-   * Present if the alert has resolved under a suppression since. If it fires now, the message was about an earlier
-   * episode.
+   * Present if the alert has resolved since, under a suppression or in a message that may have arrived. If it fires
+   * now, the message was about an earlier episode.
    */
-  readonly resolvedWhileSuppressed?: true
+  readonly resolvedSince?: true
 }
 
 export type DeliveryStatusOf = (labels: LabelSet) => DeliveryStatus
@@ -62,9 +62,7 @@ const none: DeliveryStatus = { state: 'none' }
 /** Returns the accepted message that has told the integration of the alert's current episode, if there is one. */
 export function firingMessage(status: DeliveryStatus): Accepted | undefined {
   if (status.state === 'held') return status.earlier
-  return status.state !== 'none' && status.alertStatus === 'firing' && !status.resolvedWhileSuppressed
-    ? status
-    : undefined
+  return status.state !== 'none' && status.alertStatus === 'firing' && !status.resolvedSince ? status : undefined
 }
 
 /** Whether the integration knows of the alert's current episode, or will learn of it from a waiting digest. */
@@ -114,9 +112,8 @@ export class DeliveryStatuses {
     const deliveryStatusOf = this.#inMessageOrDigest(last, groupKey, integration)
     return (labels) => {
       const status = deliveryStatusOf(labels)
-      if (status.state === 'none' || status.alertStatus === 'resolved' || !last?.resolvedWhileSuppressed(labels))
-        return status
-      return status.state === 'held' ? { ...status, earlier: undefined } : { ...status, resolvedWhileSuppressed: true }
+      if (status.state === 'none' || status.alertStatus === 'resolved' || !last?.resolvedSince(labels)) return status
+      return status.state === 'held' ? { ...status, earlier: undefined } : { ...status, resolvedSince: true }
     }
   }
 

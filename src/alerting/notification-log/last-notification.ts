@@ -19,7 +19,16 @@ import { importedIdentity, isImported, portableFingerprint, portableIdentity } f
  */
 export type LoggedFields = Pick<
   LogEntry,
-  'groupKey' | 'at' | 'flushedAt' | 'firing' | 'resolved' | 'data' | 'receivedAt' | 'replacedFiring' | 'sender'
+  | 'groupKey'
+  | 'at'
+  | 'flushedAt'
+  | 'firing'
+  | 'resolved'
+  | 'maybeResolved'
+  | 'data'
+  | 'receivedAt'
+  | 'replacedFiring'
+  | 'sender'
 >
 
 /** The alerts of a notification as an entry lists them. */
@@ -71,6 +80,7 @@ export class LastNotification {
   #identityOf: ((labels: LabelSet) => string) | undefined
   readonly #subsets: { [Name in Subset]?: ReadonlySet<string> } = {}
   #replacedFiring: LastNotification | undefined
+  #maybeResolved: ReadonlySet<string> | undefined
 
   constructor(entry: LoggedFields) {
     this.groupKey = entry.groupKey
@@ -149,6 +159,25 @@ export class LastNotification {
     const stillFiring = this.#subset('tocsinStillFiring')
     if (stillFiring === undefined || this.statusOf(labels) !== 'firing') return false
     return !stillFiring.has(labels.fingerprint) && !stillFiring.has(this.#identify(labels))
+  }
+
+  /**
+   * Whether the integration may have received the resolution of an alert that is listed as firing. A pager closes the
+   * incident of `DiskFull` at 10:05, but its response gets lost. If the alert returns at 10:07, it must be sent again.
+   */
+  isMaybeResolved({ fingerprint }: LabelSet): boolean {
+    this.#maybeResolved ??= this.#entry.maybeResolved && new Set(this.#entry.maybeResolved)
+    return this.#maybeResolved?.has(fingerprint) === true
+  }
+
+  /** Whether `isMaybeResolved` is true of any alert. */
+  get anyMaybeResolved(): boolean {
+    return this.#entry.maybeResolved !== undefined
+  }
+
+  /** Whether an alert that is listed as firing is new to the integration if it fires now. */
+  resolvedSince(labels: LabelSet): boolean {
+    return this.resolvedWhileSuppressed(labels) || this.isMaybeResolved(labels)
   }
 
   /** Whether `resolvedWhileSuppressed` is true of any alert. */

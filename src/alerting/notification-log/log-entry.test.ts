@@ -25,12 +25,18 @@ test("the integration's data and Alertmanager's unknown fields survive a restart
   expect(entryFormat.decode(onDisk(full))).toEqual(full)
 })
 
+test('resolutions that may have arrived are stored as `maybeResolved`', () => {
+  const marked = { ...entry, maybeResolved: ['a'] }
+  expect(onDisk(marked)).toHaveProperty('maybeResolved', ['a'])
+  expect(entryFormat.decode(onDisk(marked))).toEqual(marked)
+})
+
 test('what only the running process knows does not survive a restart', () => {
   const known = { flushedAt: 9, version: 11, receivedAt: 12, replacedFiring: ['c'], sender: 'other' }
   expect(entryFormat.decode(onDisk({ ...entry, ...known }))).toEqual(entry)
 })
 
-test.each([{ receiver: 7 }, { expiresAt: null }, { firing: 'a' }, { resolved: [7] }])(
+test.each([{ receiver: 7 }, { expiresAt: null }, { firing: 'a' }, { resolved: [7] }, { maybeResolved: 'a' }])(
   'a stored entry with %j is invalid',
   (damage) => {
     expect(entryFormat.decode({ ...onDisk(entry), ...damage })).toBeUndefined()

@@ -27,6 +27,11 @@ export interface LogEntry {
   /** The alerts that the notification listed as resolved, identified in the same way. */
   readonly resolved: readonly string[]
   /**
+   * The fingerprints of those alerts in `firing` whose resolution the integration may have received since, in an
+   * attempt that is under way or had no clear outcome. It is stored, but not shared with other instances.
+   */
+  readonly maybeResolved?: readonly string[] | undefined
+  /**
    * Data that the integration needs for its next notification of the group, such as the id of a message. Alertmanager
    * calls it receiver_data.
    */
@@ -84,10 +89,11 @@ export const entryFormat: RowFormat<LogEntry> = {
   lengthOf: ({ firing, resolved }) => 1 + Math.floor((firing.length + resolved.length) / 16),
   encode: (entry) => ({ ...storedFields(entry), ...(entry.unknown && { unknown: entry.unknown.toString('base64') }) }),
   decode: (value) => {
-    const { key, groupKey, receiver, integration, index, at, expiresAt, firing, resolved } = value as LogEntry
+    const { key, groupKey, receiver, integration, index, at, expiresAt, firing, resolved, maybeResolved } =
+      value as LogEntry
     if (![key, groupKey, receiver, integration].every((text) => typeof text === 'string')) return undefined
     if (![index, at, expiresAt].every(Number.isFinite)) return undefined
-    if (!isListOfTexts(firing) || !isListOfTexts(resolved)) return undefined
+    if (![firing, resolved, maybeResolved ?? []].every(isListOfTexts)) return undefined
     // `data` is not validated, because only the integration that created it knows its format.
     const entry = storedFields(value as LogEntry)
     const { unknown } = value as { readonly unknown?: unknown }
@@ -99,17 +105,19 @@ function isListOfTexts(value: unknown): boolean {
   return Array.isArray(value) && value.every((item) => typeof item === 'string')
 }
 
-function storedFields({
-  key,
-  groupKey,
-  receiver,
-  integration,
-  index,
-  at,
-  expiresAt,
-  firing,
-  resolved,
-  data,
-}: LogEntry) {
-  return { key, groupKey, receiver, integration, index, at, expiresAt, firing, resolved, ...(data && { data }) }
+function storedFields(entry: LogEntry) {
+  const { key, groupKey, receiver, integration, index, at, expiresAt, firing, resolved, maybeResolved, data } = entry
+  return {
+    key,
+    groupKey,
+    receiver,
+    integration,
+    index,
+    at,
+    expiresAt,
+    firing,
+    resolved,
+    ...(maybeResolved && { maybeResolved }),
+    ...(data && { data }),
+  }
 }

@@ -173,6 +173,19 @@ export class NotificationLog implements AsyncDisposable {
     await this.#flush()
   }
 
+  /**
+   * Adds alerts to the `maybeResolved` of an entry, or removes them. Starts the write, but does not wait for it,
+   * because a stalled disk must not delay an attempt. The entry keeps its time, so the other instances see no change.
+   */
+  setMaybeResolved(key: string, fingerprints: ReadonlySet<string>, isListed: boolean): void {
+    const entry = this.#entries.get(key)
+    if (entry === undefined) return
+    const others = entry.maybeResolved?.filter((each) => !fingerprints.has(each)) ?? []
+    const all = isListed ? [...others, ...fingerprints] : others
+    this.#set({ ...entry, maybeResolved: all.length > 0 ? all : undefined })
+    void this.#flush()
+  }
+
   entries(): Iterable<LogEntry> {
     return this.#entries.values()
   }

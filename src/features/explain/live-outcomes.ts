@@ -209,7 +209,7 @@ function receivedProgress({ lastResult, now }: LiveContext, { status, integratio
   }
   const isEarlier = (status.at ?? 0) < group.startsAt
   if (status.alertStatus === 'resolved' && (!group.hasEnded || isEarlier)) return { state: 'waiting' }
-  if (status.resolvedWhileSuppressed && (!group.hasEnded || isEarlier)) return { state: 'waiting' }
+  if (status.resolvedSince && (!group.hasEnded || isEarlier)) return { state: 'waiting' }
   if (status.at === undefined) return { state: 'nothing new' }
   // A client that sends an end but no start gives its alert a start in the future.
   if (isEarlier && group.startsAt <= now && status.state === 'named') return { state: 'nothing new', cause: 'returned' }

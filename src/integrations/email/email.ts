@@ -91,7 +91,7 @@ function failureOf(result: MailResult & { readonly sent: false }, signal: AbortS
   const failure = { sent: false, retry, error, reason: abortReason(signal) } as const
   switch (result.refused) {
     case undefined:
-      return failure
+      return result.mayHaveArrived ? { ...failure, mayHaveArrived: true } : failure
     case 'mail':
       return { ...failure, reason: 'clientError' }
     case 'login':

@@ -8,7 +8,12 @@ const refused: SendResult = { sent: false, retry: false, reason: 'clientError', 
 
 test.each([
   ['delivered, by its status', 200, undefined, { sent: true }],
-  ['retried when the body decides', 200, refused, { sent: false, retry: true, error: 'incomplete response' }],
+  [
+    'retried when the body decides',
+    200,
+    refused,
+    { sent: false, retry: true, error: 'incomplete response', mayHaveArrived: true },
+  ],
   ['a refusal after a refusing status', 400, refused, refused],
 ] as const)('an incomplete response is %s', async (_, status, classified, expected) => {
   const response: HttpResponse = { status, headers: {}, body: '', isIncomplete: true }

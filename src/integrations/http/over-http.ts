@@ -21,6 +21,9 @@ import { adviceFor, lineBreakAdvice, lossByRedirect } from './http-advice.ts'
  */
 const maxQuotedBody = 65_536
 
+/** A proxy answers with these if it has no response from the service. 524 is Cloudflare's timeout. */
+const gatewayFailures: readonly number[] = [502, 504, 524]
+
 /** The outcome of one request. `response` is undefined if the network failed. */
 export interface RequestOutcome {
   readonly result: SendResult
@@ -87,8 +90,10 @@ export async function sendOnce<C extends EntryConfig>(
     // Some integrations read the outcome from the body. If the body is incomplete, the outcome is unknown, and the
     // notification is retried.
     const isUnknown = response.isIncomplete === true && response.status >= 200 && response.status < 300
-    if (isUnknown)
-      return { result: { ...result, retry: true, reason: 'other', error: 'incomplete response' }, response }
+    if (isUnknown) {
+      const error = 'incomplete response'
+      return { result: { ...result, retry: true, reason: 'other', error, mayHaveArrived: true }, response }
+    }
     const secrets = [...secretsOf(request), ...(response.secrets ?? [])]
     // The error quotes only the beginning of the body. This quote may end in the middle of a secret, and `redact` would
     // not find half a secret. So the secrets are removed from the body first, and `classify` builds the error from the
@@ -98,7 +103,11 @@ export async function sendOnce<C extends EntryConfig>(
     const quoted = classify({ ...response, body }, attempt.config)
     const error = redact(quoted.sent ? result.error : quoted.error, secrets)
     const advice = handling.advise?.(response, attempt.config) ?? adviceFor(response, attempt.config)
-    const advised = { ...result, error: advice === undefined ? error : `${error.trimEnd()}; ${advice}` }
+    const advised = {
+      ...result,
+      error: advice === undefined ? error : `${error.trimEnd()}; ${advice}`,
+      ...(gatewayFailures.includes(response.status) && { mayHaveArrived: true as const }),
+    }
     const isInMilliseconds = response.status === 429 && countsMilliseconds(request, response)
     const after = isInMilliseconds && result.after && Math.ceil(result.after / second / second) * second
     return { result: after ? { ...advised, after } : advised, response }
@@ -142,7 +151,8 @@ function networkFailure<C extends EntryConfig>(
   const isOwnTimeout = !signal.aborted && timeout.signal.aborted
   const cause = isOwnTimeout ? `: configured ${name} timeout reached (${formatGoDuration(config.timeout ?? 0)})` : ''
   const own = signal.aborted ? undefined : reasons?.[isOwnTimeout ? 'timeout' : 'network']
-  return { sent: false, retry: true, reason: own ?? abortReason(signal), error: `${failure.error}${cause}` }
+  const result = { sent: false, retry: true, reason: own ?? abortReason(signal), error: failure.error + cause } as const
+  return failure.isUnsent ? result : { ...result, mayHaveArrived: true }
 }
 
 interface AttemptTimeout {

@@ -11,8 +11,9 @@ import type { Delivery } from '../../model/notification.ts'
  * The key is the same for every attempt to send a notification, whichever instance makes it. A notification that is
  * sent again after the repeat interval has another key, and so has one about alerts that fire again.
  */
-export function idempotencyKey({ notification, alerts, logKey, lastNotified }: Delivery): string {
+export function idempotencyKey({ notification, alerts, logKey, lastNotified, returnedAt }: Delivery): string {
   let text = JSON.stringify([logKey, lastNotified && Math.round(lastNotified)])
+  if (returnedAt !== undefined) text += `${Math.round(returnedAt)}\n`
   for (const alert of alerts) {
     const status = isResolvedAt(alert, notification.now) ? 'resolved' : 'firing'
     // The time of the last notification already distinguishes a later notification about the same alerts. Without one,

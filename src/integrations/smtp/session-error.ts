@@ -5,6 +5,7 @@ import type { Refusal } from '../mail.ts'
 
 interface SessionErrorOptions {
   readonly isBeforeMail?: boolean
+  readonly mayHaveArrived?: boolean
   readonly isBusy?: boolean
   readonly isOfRecipients?: boolean
   readonly refused?: Refusal | undefined
@@ -16,6 +17,8 @@ export class SessionError extends ExplainedError {
    * session.
    */
   readonly isBeforeMail: boolean
+  /** True if the text of the mail was sent, and the server has not replied to it. */
+  readonly mayHaveArrived: boolean
   /** True if the server takes no further mail at the same time. */
   readonly isBusy: boolean
   /** True if only the recipients were refused, and the session is ready for another mail. */
@@ -26,6 +29,7 @@ export class SessionError extends ExplainedError {
     super(message)
     this.name = 'SessionError'
     this.isBeforeMail = options.isBeforeMail ?? false
+    this.mayHaveArrived = options.mayHaveArrived ?? false
     this.isBusy = options.isBusy ?? false
     this.isOfRecipients = options.isOfRecipients ?? false
     this.refused = options.refused

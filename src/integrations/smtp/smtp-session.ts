@@ -171,10 +171,8 @@ export class SmtpSession {
       this.#connection.send({ from, to: [...to], use8BitMime: true }, message, done),
     ).catch((failure) => {
       const refused = failure instanceof SessionError ? failure.refused : undefined
-      throw new SessionError(reportIfBug(failure, 'delivery'), {
-        isBeforeMail: this.#replies < commands.length - 1,
-        refused,
-      })
+      const isBeforeMail = this.#replies < commands.length - 1
+      throw new SessionError(reportIfBug(failure, 'delivery'), { isBeforeMail, mayHaveArrived: !isBeforeMail, refused })
     })
     if (!error) return this.#refusedRecipients(result?.rejectedErrors ?? [])
     const refusal = this.#refusalOfMail(error)

@@ -111,12 +111,13 @@ export class SmtpTransport implements MailTransport {
         refusedRecipients: refusals.map((refusal) => ({ ...refusal, error: `${address}: ${refusal.error}` })),
       }
     } catch (error) {
-      const refused = error instanceof SessionError ? error.refused : undefined
+      const { refused, mayHaveArrived }: Partial<SessionError> = error instanceof SessionError ? error : {}
       return {
         sent: false,
         retry: refused !== 'mail',
         error: `${address}: ${explainConnectionFailure(error, smtpSettings(server))}`,
         ...(refused && { refused }),
+        ...(mayHaveArrived && { mayHaveArrived }),
       }
     }
   }

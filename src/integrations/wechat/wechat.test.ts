@@ -68,7 +68,11 @@ describe('the token', () => {
       { status: 500, body: '{"errcode":40013,"errmsg":"no hush-1"}' },
       { retry: false, error: 'no token for this corporation and secret: no <redacted>' },
     ],
-    ['no response', { error: 'Get "<redacted>": gone' }, { retry: true, error: 'Get "<redacted>": gone' }],
+    [
+      'no response',
+      { error: 'Get "<redacted>": gone' },
+      { retry: true, error: 'Get "<redacted>": gone', mayHaveArrived: true },
+    ],
   ])('cannot be fetched: %s', async (_, response, expected) => {
     const { send, requests } = createFakeVendor({ vendor, entry }, [response])
     expect(await send()).toEqual({ sent: false, reason: 'other', ...expected })

@@ -84,6 +84,8 @@ export interface HttpFailure {
    * if there is one.
    */
   readonly error: string
+  /** True if the request was never written to a connection. Otherwise, the server may have handled it. */
+  readonly isUnsent?: true
 }
 
 export interface Network {

@@ -284,6 +284,7 @@ describe('a server that hangs', () => {
       retry: true,
       reason: 'contextDeadlineExceeded',
       error: expect.stringContaining(`127.0.0.1:PORT: context deadline exceeded while waiting for ${step}`),
+      ...(step === 'the reply to the mail' && { mayHaveArrived: true }),
     })
   })
 

@@ -1,7 +1,7 @@
 // When may a message about an earlier outage stand for the present one? Only if each gap between them has an allowance.
 
 import { missingHeartbeat } from '../scenario.ts'
-import type { Message } from '../trace.ts'
+import { isAccepted, isInDoubt, type Message } from '../trace.ts'
 import type { AllowanceName } from './allowances.ts'
 import { areGrouped, chainOf, endpointsOf, integrationOf, receiverOf, wayOf } from './answers.ts'
 import { accepts, type Evidence } from './evidence.ts'
@@ -58,11 +58,15 @@ function gapsAfter({ views }: Evidence, { member, alert }: Debt, { from, to }: S
   return gaps.filter((gap) => from < gap.to && gap.to <= to)
 }
 
-/** Whether the message has been followed by the end of its alert, at the same integration or under its key. */
+/**
+ * Whether the message has been followed by the end of its alert, at the same integration or under its key. An end that
+ * may have been handled counts too, unless it was in a digest.
+ */
 function hasLearntEnd(evidence: Evidence, debt: Debt, message: Message, before: number): boolean {
   const { member, alert } = debt
-  return evidence.accepted.some(
+  return evidence.trace.messages.some(
     (end) =>
+      (isAccepted(end) || (isInDoubt(end) && !end.isDigest)) &&
       end.resolved.includes(alert) &&
       (end === message || end.at > message.at) &&
       end.at < before &&

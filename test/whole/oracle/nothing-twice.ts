@@ -2,7 +2,7 @@
 
 import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { missingHeartbeat, type Setup, teams } from '../scenario.ts'
-import type { Message } from '../trace.ts'
+import { isInDoubt, type Message } from '../trace.ts'
 import type { AllowanceName } from './allowances.ts'
 import { areGrouped, chainOf, integrationOf, receiverOf, routesOf, stepsOf, wayOf } from './answers.ts'
 import { changesRotas, type Evidence, names } from './evidence.ts'
@@ -34,6 +34,7 @@ export function* nothingTwice(evidence: Evidence): Generator<string> {
     if (
       !hasChange(message, previous) &&
       !isPromised(evidence, message, previous) &&
+      !contradictsDoubtfulEnd(evidence, message, previous) &&
       !evidence.allow(whyRepeated(evidence, message, previous))
     )
       yield `${evidence.describe(message)} repeats ${evidence.describe(previous)}`
@@ -164,6 +165,18 @@ function hasChange(message: Message, previous: Message): boolean {
     message.isFiring !== previous.isFiring ||
     message.firing.some((alert) => !previous.firing.includes(alert)) ||
     message.resolved.some((alert) => !previous.resolved.includes(alert))
+  )
+}
+
+/** Whether an alert of the message fires again after a resolution that the service may have handled. */
+function contradictsDoubtfulEnd({ troubled }: Evidence, message: Message, previous: Message): boolean {
+  return troubled.some(
+    (end) =>
+      isInDoubt(end) &&
+      end.endpoint === message.endpoint &&
+      previous.at <= end.at &&
+      end.at <= message.at &&
+      message.firing.some((alert) => end.resolved.includes(alert)),
   )
 }
 

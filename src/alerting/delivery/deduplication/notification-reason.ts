@@ -21,7 +21,7 @@ export type ComparedAlerts = Readonly<Record<'firing' | 'resolved', readonly Ale
 
 /**
  * Returns the reason to notify, or undefined if there is none. Follows Alertmanager's notify/dedup_stage.go
- * (needsUpdate). Tocsin adds `renotify`, acknowledgements, and alerts that have resolved while they were suppressed.
+ * (needsUpdate). Tocsin adds `renotify`, acknowledgements, and alerts that return after an unlogged resolution.
  */
 export function notificationReason(
   notification: Notification,
@@ -36,6 +36,9 @@ export function notificationReason(
   if (last.anyResolvedWhileSuppressed && firing.some(({ labels }) => last.resolvedWhileSuppressed(labels)))
     return last.allResolvedWhileSuppressed ? 'first notification' : 'new alerts added'
   if (!last.listsAll(firing, 'firing')) return last.hasOpenIncident ? 'new alerts added' : 'first notification'
+  // The resolution may also have been lost. As a first notification, this would leave Slack's old message firing.
+  if (last.anyMaybeResolved && dueAlerts(notification).some(({ labels }) => last.isMaybeResolved(labels)))
+    return 'new alerts added'
   // This applies even with `send_resolved: false`, because the log must record that nothing fires any more.
   if (firing.length === 0) return last.hasOpenIncident ? 'all alerts resolved' : undefined
   const mayRemind = needsAttention(notification, state)

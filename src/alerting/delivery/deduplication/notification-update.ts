@@ -2,6 +2,7 @@
 // entry in the notification log. The functions are pure.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
+import { isFromOutbox } from '../../../model/delivery-path.ts'
 import type { DeliveryData, Notification, NotificationReason } from '../../../model/notification.ts'
 import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
 import { type Identities, identitiesOf, type LastNotification } from '../../notification-log/last-notification.ts'
@@ -26,6 +27,8 @@ export interface NotificationUpdate extends Identities {
   readonly hasIncident: boolean
   /** When the integration was last notified of this group. Undefined if the notification log has no entry. */
   readonly lastNotified: Instant | undefined
+  /** See `Delivery`. */
+  readonly returnedAt?: Instant
 }
 
 interface UpdateContext extends IntegrationState {
@@ -87,16 +90,33 @@ function buildUpdate(
 ): NotificationUpdate {
   const isFirst = reason === 'first notification'
   const hadEnded = last?.allResolvedWhileSuppressed === true
+  const alerts = sendResolved ? both : firing
+  const returnedAt = last && latestReturn(alerts, notification, last)
   return {
     reason,
     ...((reason === 'new alerts added' || notification.repeated) && { added: addedAlerts(firing, notification, last) }),
-    alerts: sendResolved ? both : firing,
+    alerts,
     // db-1 resolves under a silence, and db-2 fires an hour later. That needs a new message, not an edit of db-1's.
     previous: isFirst || (hadEnded && firing.length > 0) ? undefined : last?.ownData,
     hasIncident: (!isFirst || hadEnded) && last?.hold?.hasIncident !== false,
     lastNotified: last?.at,
+    ...(returnedAt && { returnedAt }),
     ...identitiesOf(notification.groupKey, firing, logged),
   }
+}
+
+/**
+ * Returns the latest start among the alerts that have returned since the last notification, or 0. A resolved alert
+ * counts without `isMaybeResolved`, which is only true from its second attempt on.
+ */
+function latestReturn(alerts: readonly Alert[], { now, path }: Notification, last: LastNotification): Instant {
+  let latest = 0
+  for (const alert of isFromOutbox(path) ? [] : alerts) {
+    const { labels, startsAt } = alert
+    if (startsAt.at <= Math.max(latest, last.at) || last.statusOf(labels) !== 'firing') continue
+    if (isResolvedAt(alert, now) || last.isMaybeResolved(labels)) latest = startsAt.at
+  }
+  return latest
 }
 
 /**
@@ -148,7 +168,7 @@ function addedAlerts(
   const known = new Set(path.fallbacks.length === 0 ? repeated : [])
   const unlisted = firing.filter(
     ({ labels }) =>
-      (last?.statusOf(labels) !== 'firing' || last.resolvedWhileSuppressed(labels)) && !known.has(labels.fingerprint),
+      (last?.statusOf(labels) !== 'firing' || last.resolvedSince(labels)) && !known.has(labels.fingerprint),
   )
   const added = unlisted.length > 0 ? unlisted : firing.filter(({ startsAt }) => last && startsAt.at > last.at)
   return new Set(added.map(({ labels }) => labels.fingerprint))

@@ -393,13 +393,13 @@ export class DeliveryLoop {
 
   /** Enters the state `sending`. */
   async #send(update: PendingUpdate, slot: QueueSlot): Promise<void> {
-    const { pending, sender, reason, added, alerts, previous, lastNotified } = update
+    const { pending, sender, reason, added, alerts, previous, lastNotified, returnedAt } = update
     const { outgoing } = pending
     const { notification } = outgoing
     const startedAt = this.#options.clock.now()
     this.#enter({ name: 'sending', current: pending, since: startedAt })
     pending.attempts++
-    outgoing.attempting()
+    outgoing.attempting(alerts)
     const delivery: Delivery = {
       notification,
       alerts,
@@ -409,6 +409,7 @@ export class DeliveryLoop {
       ...(outgoing.progress && { progress: outgoing.progress }),
       ...(previous && { previous }),
       ...(lastNotified !== undefined && { lastNotified }),
+      ...(returnedAt !== undefined && { returnedAt }),
     }
     const attempt = sender.attempt(delivery, slot, pending.attempts)
     this.#attempt = attempt

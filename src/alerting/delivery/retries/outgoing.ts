@@ -77,6 +77,8 @@ export class Outgoing {
   #notification: Notification
   #followsAlerts: boolean
   #isCompared = false
+  /** The fingerprints that the attempt under way has added to `LogEntry.maybeResolved`. */
+  #resolving: ReadonlySet<string> | undefined
 
   constructor(notification: Notification, integration: IntegrationRef, sources: OutgoingSources) {
     this.integration = integration
@@ -194,11 +196,26 @@ export class Outgoing {
     return this.#sources.hold(update, this.#notification, this.integration)
   }
 
-  /** Called before each attempt. */
-  attempting(): void {}
+  /**
+   * Called before each attempt, with its alerts. Notes their resolutions in the log entry at once, because the process
+   * may be killed after the service has handled the request.
+   */
+  attempting(alerts: readonly Alert[]): void {
+    const { notificationLog } = this.#sources
+    const { groupKey, path, now } = this.#notification
+    const resolved = isFromOutbox(path) ? [] : alerts.filter((alert) => isResolvedAt(alert, now))
+    const last = resolved.length > 0 ? notificationLog.last(groupKey, this.integration) : undefined
+    const added = resolved.filter(({ labels }) => last?.statusOf(labels) === 'firing' && !last.isMaybeResolved(labels))
+    this.#resolving = added.length > 0 ? new Set(added.map(({ labels }) => labels.fingerprint)) : undefined
+    if (this.#resolving) notificationLog.setMaybeResolved(this.key, this.#resolving, true)
+  }
 
-  /** Called with the result of each attempt. */
-  attempted(_result: AttemptResult): void {}
+  /** Called with the result of each attempt. After a clear failure, undoes `attempting`. */
+  attempted(result: AttemptResult): void {
+    if (this.#resolving && !result.sent && !result.mayHaveArrived)
+      this.#sources.notificationLog.setMaybeResolved(this.key, this.#resolving, false)
+    this.#resolving = undefined
+  }
 
   /** Writes an update to the notification log. Resolves when it is on disk, or the write has failed or stalls. */
   record(

@@ -2,6 +2,7 @@
 // result. Here, "resend" does not mean that a client posts an alert again.
 
 import type { AttemptResult } from '../../../integrations/integration.ts'
+import type { Alert } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { Outgoing, type OutgoingSources } from './outgoing.ts'
@@ -40,11 +41,13 @@ export class DeadLetterAttempt extends Outgoing {
     return undefined
   }
 
-  override attempting(): void {
+  override attempting(alerts: readonly Alert[]): void {
+    super.attempting(alerts)
     this.#redelivery.onAttempt()
   }
 
   override attempted(result: AttemptResult): void {
+    super.attempted(result)
     this.result = result
     if (result.sent) this.#onSent()
   }

@@ -13,6 +13,13 @@ import { decodeBody } from './response-object.ts'
  */
 const defaultMaxSize = 1024 * 1024
 
+export interface DispatchOptions {
+  readonly signal: AbortSignal
+  /** Called when the request has a connection, and is about to be written to it. */
+  readonly onSent?: (() => void) | undefined
+  readonly maxSize?: number | undefined
+}
+
 /**
  * Sends a request and reads its response. If only a part of the response arrives, resolves with that part, and sets
  * `isIncomplete`. If not even the status arrives, rejects with the network error, or with an Unanswered if the
@@ -21,10 +28,10 @@ const defaultMaxSize = 1024 * 1024
 export function dispatchRequest(
   agent: Agent,
   request: Agent.DispatchOptions,
-  { signal, maxSize = defaultMaxSize }: { readonly signal: AbortSignal; readonly maxSize?: number | undefined },
+  { signal, onSent, maxSize = defaultMaxSize }: DispatchOptions,
 ): Promise<HttpResponse> {
   return new Promise((resolve, reject) => {
-    const collector = new ResponseCollector({ resolve, reject, signal, maxSize })
+    const collector = new ResponseCollector({ resolve, reject, signal, onSent, maxSize })
     if (signal.aborted) collector.abort()
     else agent.dispatch(request, collector)
   })
@@ -41,10 +48,9 @@ export class Unanswered extends Error {
   }
 }
 
-interface ResponseCollectorOptions {
+interface ResponseCollectorOptions extends DispatchOptions {
   readonly resolve: (response: HttpResponse) => void
   readonly reject: (error: unknown) => void
-  readonly signal: AbortSignal
   readonly maxSize: number
 }
 
@@ -73,6 +79,7 @@ class ResponseCollector implements Dispatcher.DispatchHandler {
     // this connection lets the retry succeed.
     if (signal.aborted) throw asError(signal.reason)
     this.#controller = controller
+    this.#options.onSent?.()
   }
 
   /**

@@ -7,7 +7,7 @@ import type { HttpRequest, HttpResponse } from '../network.ts'
 import { secretsOfUrl } from '../secrets/find-secrets.ts'
 import type { AgentPool } from './agent-pool.ts'
 import { findCredentialMistake } from './credential-mistake.ts'
-import { dispatchRequest } from './dispatch-request.ts'
+import { type DispatchOptions, dispatchRequest } from './dispatch-request.ts'
 import { authorizationFor, basicAuthorization, configuredHeaders, encodeHeaders, sensitiveHeaders } from './headers.ts'
 import { oauth2Names, tokenStep } from './http-settings.ts'
 import { describeRedirect, maxRequests, type RedirectStep, redirectedRequest, sharesCredentials } from './redirect.ts'
@@ -18,6 +18,12 @@ import { parseTarget, resolveLocation, type Target } from './target.ts'
 export interface AuthorizationSource {
   authorization(signal: AbortSignal): Promise<string>
   close(): Promise<void>
+}
+
+/** `secrets` and `onSent` are not parts of the result, so that the caller also learns of them if the request fails. */
+interface SendOptions extends Pick<DispatchOptions, 'signal' | 'onSent'> {
+  /** Receives all credentials that were used. */
+  readonly secrets: Set<string>
 }
 
 /** One request in a chain of redirects. */
@@ -50,12 +56,9 @@ export class HttpClient {
     this.#userAgent = options.userAgent
   }
 
-  /**
-   * Sends a request and follows its redirects. Throws if there is no response.
-   * @param secrets receives all credentials that were used. It is an argument and not a part of the result, so that the
-   *   caller also has the credentials if this method throws.
-   */
-  async send(request: HttpRequest, signal: AbortSignal, secrets: Set<string>): Promise<HttpResponse> {
+  /** Sends a request and follows its redirects. Throws if there is no response. */
+  async send(request: HttpRequest, options: SendOptions): Promise<HttpResponse> {
+    const { secrets } = options
     this.#running++
     try {
       const { url, ...first } = request
@@ -63,7 +66,7 @@ export class HttpClient {
       let hop: Hop = { request: first, target: origin, isTrusted: true }
       let step: RedirectStep | undefined
       for (let requests = 1; ; requests++) {
-        const response = await this.#dispatch(hop, signal, secrets)
+        const response = await this.#dispatch(hop, options)
         const { status } = response
         const next = redirectedRequest(hop.request, status)
         const location = fromByteString(response.headers.location ?? '')
@@ -113,7 +116,7 @@ export class HttpClient {
     return this.#lastTarget.target
   }
 
-  async #dispatch(hop: Hop, signal: AbortSignal, secrets: Set<string>): Promise<HttpResponse> {
+  async #dispatch(hop: Hop, { signal, secrets, onSent }: SendOptions): Promise<HttpResponse> {
     const { target, request, isTrusted } = hop
     const authorization = await this.#authorizationFor(hop, signal)
     if (authorization !== undefined) for (const secret of secretsOfAuthorization(authorization)) secrets.add(secret)
@@ -145,7 +148,7 @@ export class HttpClient {
         headers: encodeHeaders(headers),
         body: request.body ?? null,
       },
-      { signal, maxSize: request.maxResponseSize },
+      { signal, onSent, maxSize: request.maxResponseSize },
     ).catch((error) => {
       throw explainRequestFailure(error, {
         target,

@@ -85,9 +85,11 @@ describe('a peer that misbehaves', () => {
     const server = await fixture.serveRaw(() => {})
     await server.close()
     expect(await fixture.connect()(`http://127.0.0.1:${server.port}/x`)).toEqual({
+      isUnsent: true,
       error: `Post "<redacted>": nothing listens on the port (connect ECONNREFUSED 127.0.0.1:${server.port}); check the host and the port in the URL, and that the server runs`,
     })
     expect(await fixture.connect()(`http://localhost:${server.port}/x`)).toEqual({
+      isUnsent: true,
       error: expect.stringContaining('ECONNREFUSED'),
     })
   })
@@ -99,7 +101,10 @@ describe('a peer that misbehaves', () => {
     expect(await send(url, { signal: AbortSignal.timeout(50) })).toEqual({
       error: expect.stringMatching(/^Post "<redacted>": context deadline exceeded while waiting for /),
     })
-    expect(await send(url, { signal: AbortSignal.abort() })).toEqual({ error: 'Post "<redacted>": context canceled' })
+    expect(await send(url, { signal: AbortSignal.abort() })).toEqual({
+      isUnsent: true,
+      error: 'Post "<redacted>": context canceled',
+    })
   })
 
   const bodies: readonly [string, (socket: Socket) => void][] = [
@@ -199,7 +204,7 @@ describe('an invalid URL', () => {
     ['http://[::1/', /./],
   ]
   test.each(urls)('%j', async (url, error) => {
-    expect(await fixture.connect()(url)).toEqual({ error: expect.stringMatching(error) })
+    expect(await fixture.connect()(url)).toEqual({ isUnsent: true, error: expect.stringMatching(error) })
   })
 })
 
@@ -267,6 +272,7 @@ describe('credentials', () => {
       server.url,
     )
     expect(outcome).toEqual({
+      isUnsent: true,
       error:
         'Post "<redacted>": unable to read basic auth password: unable to read file /nowhere/pw: ENOENT: there is no such file',
     })

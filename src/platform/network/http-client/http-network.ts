@@ -78,14 +78,16 @@ export class HttpNetwork implements Network {
 
   async request(request: HttpRequest, options: HttpRequestOptions): Promise<HttpResponse | HttpFailure> {
     const secrets = new Set<string>()
+    let isSent = false
     try {
       const client = this.#clientOf(options.owner, options.http ?? this.#defaults)
-      return await client.send(request, options.signal, secrets)
+      return await client.send(request, { signal: options.signal, secrets, onSent: () => (isSent = true) })
     } catch (error) {
       const operation = request.method[0] + request.method.slice(1).toLowerCase()
       const isAborted = options.signal.aborted && !(error instanceof ExplainedError)
       const cause = isAborted ? abortMessage(options.signal) : reportIfBug(error, 'HTTP client')
-      return { error: `${operation} "${redacted}": ${redact(cause, [...secretsOfUrl(request.url), ...secrets])}` }
+      const text = `${operation} "${redacted}": ${redact(cause, [...secretsOfUrl(request.url), ...secrets])}`
+      return isSent ? { error: text } : { error: text, isUnsent: true }
     }
   }
 

@@ -67,7 +67,7 @@ describe('the certificate of a server', () => {
     const target = await fixture.serve(undefined, { tls: pair })
     const outcome = await connect(tls)(target.url)
     if (error === undefined) expect(outcome).toMatchObject({ status: 200 })
-    else expect(outcome).toEqual({ error: expect.stringMatching(error) })
+    else expect(outcome).toEqual({ isUnsent: true, error: expect.stringMatching(error) })
   })
 
   test('is verified with the present content of ca_file', async () => {
@@ -82,6 +82,7 @@ describe('the certificate of a server', () => {
     expect(await send(target.url)).toMatchObject({ status: 200 })
     await files.write('ca.pem', 'garbage')
     expect(await send(target.url)).toEqual({
+      isUnsent: true,
       error: `Post "<redacted>": unable to use specified CA cert file ${caFile}: tls_config.ca_file contains no valid certificate; it needs one in PEM format, with a line -----BEGIN CERTIFICATE-----`,
     })
   })
@@ -117,6 +118,7 @@ describe('the certificate of a client', () => {
   test('from a missing file: a failure with its path', async () => {
     const target = await fixture.serve(undefined, { tls: mutual })
     expect(await connect({ certFile: '/nowhere/cert', keyFile: '/nowhere/key' })(target.url)).toEqual({
+      isUnsent: true,
       error:
         'Post "<redacted>": unable to read client cert: unable to read file /nowhere/cert: ENOENT: there is no such file; check tls_config.cert_file',
     })

@@ -137,7 +137,7 @@ describe('the thread', () => {
     opened.load.isHigh = false
     await opened.clock.advance(5 * second)
     abort.abort()
-    expect(await response).toEqual({ error: 'Post "<redacted>": context canceled' })
+    expect(await response).toHaveProperty('error', 'Post "<redacted>": context canceled')
     await opened.clock.advance(5 * second)
     await exit
     expect(opened.failures).toEqual([])

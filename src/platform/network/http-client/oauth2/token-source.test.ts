@@ -192,7 +192,7 @@ describe('no token', () => {
     const tokens = await fixture.serve(answer)
     const target = await fixture.serve()
     const outcome = await fixture.connect({ oauth2: config({ tokenUrl: `${tokens.url}/token` }) })(target.url)
-    expect(outcome).toEqual({ error: `Post "<redacted>": ${error}` })
+    expect(outcome).toEqual({ isUnsent: true, error: `Post "<redacted>": ${error}` })
     expect(target.requests).toEqual([])
   })
 
@@ -201,6 +201,7 @@ describe('no token', () => {
     const hanging = await fixture.serve(() => {})
     const send = fixture.connect({ oauth2: config({ tokenUrl: hanging.url }) }, { clock })
     expect(await send('http://127.0.0.1:9/', { signal: AbortSignal.timeout(50) })).toEqual({
+      isUnsent: true,
       error:
         'Post "<redacted>": context deadline exceeded while waiting for an access token; check http_config.oauth2.token_url, and the firewalls on the way to it',
     })
@@ -210,6 +211,7 @@ describe('no token', () => {
       await clock.advance(30_000)
     }
     expect(await later).toEqual({
+      isUnsent: true,
       error: expect.stringContaining(
         'oauth2: cannot fetch token: context deadline exceeded while waiting for the response',
       ),
@@ -219,6 +221,7 @@ describe('no token', () => {
   test('when endpoint_params contains a standard parameter', async () => {
     const oauth = config({ tokenUrl: 'http://127.0.0.1:9', scopes: ['a'], endpointParams: new Map([['scope', 'b']]) })
     expect(await fixture.connect({ oauth2: oauth })('http://127.0.0.1:9/')).toEqual({
+      isUnsent: true,
       error: 'Post "<redacted>": oauth2: cannot overwrite parameter "scope"',
     })
   })
@@ -282,6 +285,7 @@ test('a signed assertion replaces the client secret (RFC 7523)', async () => {
   expect(createVerify('RSA-SHA384').update(`${head}.${claims}`).verify(publicKey, signature, 'base64url')).toBe(true)
   const broken = config({ ...oauth, clientCertificateKeyFile: await files.write('broken.pem', 'secret garbage') })
   expect(await fixture.connect({ oauth2: broken })(target.url)).toEqual({
+    isUnsent: true,
     error: expect.not.stringContaining('garbage'),
   })
 })

@@ -138,7 +138,7 @@ export class TokenSource implements AuthorizationSource {
     try {
       return parseToken(
         await withDeadline(this.#clock, fetchTimeout, 'no answer in time', (signal) =>
-          this.#client.send(request, signal, secrets),
+          this.#client.send(request, { signal, secrets }),
         ),
       )
     } catch (error) {

@@ -115,6 +115,7 @@ describe('a TLS target', () => {
       },
     })
     expect(await send(`https://other.test:${target.port}/`)).toEqual({
+      isUnsent: true,
       error: expect.stringMatching(/is for another name/),
     })
   })
@@ -123,6 +124,7 @@ describe('a TLS target', () => {
     refuse = 407
     const send = fixture.connect({ proxyUrl: new Secret(proxy.url) })
     expect(await send('https://hook.test/')).toEqual({
+      isUnsent: true,
       error: `Post "<redacted>": proxyconnect: 407 Not Here; check the scheme, the port and the login in http_config.proxy_url, and that the proxy allows and reaches port 443 of the server`,
     })
   })
@@ -130,6 +132,7 @@ describe('a TLS target', () => {
   test('behind an unreachable proxy: a failure', async () => {
     const send = fixture.connect({ proxyUrl: new Secret('http://127.0.0.1:9') })
     expect(await send('https://hook.test/')).toEqual({
+      isUnsent: true,
       error: expect.stringContaining('proxyconnect: nothing listens on the port (connect ECONNREFUSED 127.0.0.1:9)'),
     })
   })
@@ -140,10 +143,12 @@ describe('a TLS target', () => {
     expect(
       await fixture.connect({ proxyUrl: new Secret(`http://127.0.0.1:${garbage.port}`) })('https://hook.test/'),
     ).toEqual({
+      isUnsent: true,
       error: expect.stringContaining('Post "<redacted>": '),
     })
     const send = fixture.connect({ proxyUrl: new Secret(`http://127.0.0.1:${hanging.port}`) })
     expect(await send('https://hook.test/', { signal: AbortSignal.timeout(100) })).toEqual({
+      isUnsent: true,
       error: expect.stringContaining('context deadline exceeded while waiting for '),
     })
   })
@@ -169,10 +174,12 @@ describe('a SOCKS proxy', () => {
       ])
       const refused = fixture.connect({ proxyUrl: new Secret(`${scheme}://me:wrong@127.0.0.1:${socks.port}`) })
       expect(await refused(plain.url)).toEqual({
+        isUnsent: true,
         error: expect.stringContaining('": socks connect: username/password authentication failed; check the scheme'),
       })
       const nameless = fixture.connect({ proxyUrl: new Secret(`${scheme}://127.0.0.1:${socks.port}`) })
       expect(await nameless(plain.url)).toEqual({
+        isUnsent: true,
         error: expect.stringContaining('": socks connect: no acceptable authentication methods; check the scheme'),
       })
     } finally {
@@ -195,8 +202,12 @@ describe('the environment', () => {
     expect(http.requests[0]?.url).toBe('http://hook.test/')
     expect(await asking(target.url)).toMatchObject({ status: 200 })
     expect(target.requests).toHaveLength(1)
-    expect(await asking('https://hook.test/')).toEqual({ error: expect.stringContaining('127.0.0.1:9') })
+    expect(await asking('https://hook.test/')).toEqual({
+      isUnsent: true,
+      error: expect.stringContaining('127.0.0.1:9'),
+    })
     expect(await fixture.connect({}, { environment })('http://hook.test/')).toEqual({
+      isUnsent: true,
       error: expect.stringContaining('hook.test'),
     })
   })
@@ -215,6 +226,7 @@ test.each([
 test('a proxy URL of another scheme is a failure', async () => {
   const send = fixture.connect({ proxyUrl: new Secret('ftp://user:pass@proxy') })
   expect(await send('http://hook.test/')).toEqual({
+    isUnsent: true,
     error:
       'Post "<redacted>": unsupported proxy scheme "ftp"; begin the URL of the proxy with http://, https:// or socks5://',
   })

@@ -1,0 +1,161 @@
+// An alert returns while no attempt to send its resolution has succeeded. It is sent again if one of the attempts may
+// have reached the service.
+
+import { describe, expect, test } from 'vitest'
+import { minute } from '../../../src/model/time/instant.ts'
+import { ManualClock } from '../../support/manual-clock.ts'
+import { scratchDirectory } from '../../support/scratch-directory.ts'
+import { type Script, withScriptedServices } from '../../support/scripted-services.ts'
+import { faultyStorage } from '../../support/storage/faulty-storage.ts'
+import { ack, fire, type Steps, timelineOf } from '../../support/timeline/intervention-words.ts'
+import type { Behaviour } from '../../support/timeline/timeline-case.ts'
+import {
+  type ConfigParts,
+  config,
+  crash,
+  defaultTimings,
+  post,
+  receiver,
+  reload,
+  resolved,
+  restart,
+  silence,
+  webhook,
+} from '../../support/timeline/timeline-words.ts'
+import { virtualApp } from '../../support/virtual-app.ts'
+
+const usual = ({ route, ...parts }: ConfigParts = {}) => config({ route: { ...defaultTimings, ...route }, ...parts })
+const end = (name: string) => post(resolved(name))
+const works = (path = '/a') => receiver(path, { answers: 200 })
+
+/** The resolution is tried from 5m30s on. The flush at 10m30s finds the alert firing, and the receiver working. */
+const flap = (outage: Behaviour): Steps => ({
+  '0s': fire('A'),
+  '4m': [receiver('/a', outage), end('A')],
+  '7m': fire('A'),
+  '10m29s': works(),
+})
+const first = '30s /a first notification: A'
+const again = '10m30s /a new alerts added: A'
+const hangs: Behaviour = { hangs: true }
+
+describe('the return is sent', () => {
+  test.each<[string, Steps]>([
+    ['a timeout', flap(hangs)],
+    ['a broken connection', flap({ closes: true })],
+    ['a 502', flap({ answers: 502 })],
+    ['a 504', flap({ answers: 504 })],
+    ['a 524', flap({ answers: 524 })],
+    ['a 504 and later 503s', { ...flap({ answers: 504 }), '6m': receiver('/a', { answers: 503 }) }],
+    ['a reload', { ...flap(hangs), '8m': reload(usual({ receivers: [webhook('a', { max_alerts: 9 })] })) }],
+    ['a restart', { ...flap(hangs), '8m': restart() }],
+    ['a kill during the request', { ...flap(hangs), '8m': crash() }],
+    ['an acknowledgement', { ...flap({ answers: 504 }), '8m': ack('A') }],
+  ])('once after %s', async (_, steps) => {
+    await timelineOf(usual(), steps).until('1h').delivers(first, again)
+  })
+
+  test('when its silence ends', async () => {
+    const steps = { ...flap({ answers: 504 }), '8m': silence('s', 'alertname="A"', { until: '+20m' }) }
+    await timelineOf(usual(), steps).until('1h').delivers(first, '20m30s /a new alerts added: A')
+  })
+
+  test('to a fallback that may have closed its incident', async () => {
+    const receivers = [{ ...webhook('a'), fallback: 'b', fallback_after: '1m' }, webhook('b')]
+    await timelineOf(usual({ receivers }), {
+      '0s': [receiver('/a', { answers: 503 }), fire('A')],
+      '4m': [receiver('/b', { answers: 504 }), end('A')],
+      '7m': fire('A'),
+      '10m29s': works('/b'),
+    })
+      .until('30m')
+      .delivers('1m30s /b first notification: A', '10m40s /b new alerts added: A')
+  })
+
+  test('as explain has predicted', async () => {
+    const { '10m29s': _, ...steps } = flap(hangs)
+    const afterKill = await timelineOf(usual(), { ...steps, '8m': crash() }).explains('labels=alertname="A"')
+    expect(afterKill.outcomes).toMatchObject([
+      { state: 'waiting', next: { event: 'notification', at: '2026-01-05T12:10:30.000Z' } },
+    ])
+  })
+})
+
+describe('nothing more is sent', () => {
+  test.each<[string, Steps]>([
+    ['a 500', flap({ answers: 500 })],
+    ['a 503', flap({ answers: 503 })],
+    ['a 403', flap({ answers: 403 })],
+    ['a 503 and a kill', { ...flap({ answers: 503 }), '10m': crash() }],
+    [
+      'a restart that follows a flap between flushes',
+      { '0s': fire('A'), '2m': end('A'), '3m': fire('A'), '20m': crash() },
+    ],
+  ])('after %s', async (_, steps) => {
+    await timelineOf(usual(), steps).until('1h').delivers(first)
+  })
+
+  test('after a restart that follows the return', async () => {
+    await timelineOf(usual(), { ...flap(hangs), '20m': crash() })
+      .until('1h')
+      .delivers(first, again)
+  })
+
+  test('about an alert whose page may have arrived, and that has resolved since', async () => {
+    await timelineOf(usual(), { '0s': [receiver('/a', { answers: 504 }), fire('A')], '4m': end('A'), '6m': works() })
+      .until('1h')
+      .delivers()
+  })
+})
+
+test('a readable message marks only the alert that has returned as new', async () => {
+  const bodies: string[] = []
+  const script: Script = {}
+  const slack = { api_url: 'http://slack/', send_resolved: true }
+  await using server = await withScriptedServices(
+    {
+      route: { receiver: 'a', group_by: ['team'], group_wait: '1s', group_interval: '1m' },
+      receivers: [{ name: 'a', message_style: 'readable', slack_configs: [slack] }],
+    },
+    script,
+  )
+  await server.fire('AlertA AlertB')
+  await server.until(30)
+  script.http = () => ({ status: 504 })
+  await server.resolve('AlertA')
+  await server.until(90)
+  await server.fire('AlertA')
+  await server.until(120.9)
+  script.http = (_, body) => void bodies.push(body)
+  await server.until(300)
+  expect(bodies).toEqual([expect.stringMatching(/1 new.*NEW.*AlertA.*Still firing.*AlertB/s)])
+})
+
+test('a stalled disk does not delay the attempt', async () => {
+  await using scratch = await scratchDirectory()
+  const clock = new ManualClock(0)
+  const { storage, disk } = faultyStorage()
+  const sentAt: number[] = []
+  const app = await virtualApp(
+    [`--config.file=${await scratch.write('a.yml', usual())}`, '--cluster.listen-address='],
+    {
+      clock,
+      openStorage: async () => storage,
+      network: {
+        async request() {
+          sentAt.push(clock.now())
+          return { status: 200, headers: {}, body: '' }
+        },
+      },
+    },
+  )
+  const payload = [{ labels: { alertname: 'A' }, startsAt: new Date(1), endsAt: new Date(4 * minute) }]
+  await app.server.inject({ method: 'POST', url: '/api/v2/alerts', payload })
+  await clock.advance(minute)
+  const stall = Promise.withResolvers<void>()
+  disk.hold = stall.promise
+  await clock.advance(10 * minute)
+  stall.resolve()
+  await app.close()
+  expect(sentAt).toEqual([0.5 * minute, 5.5 * minute])
+})

@@ -41,7 +41,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'now - 1.5 * repeatInterval',
   },
   'a fallback stands in at half its time': {
-    seed: 71,
+    seed: 89,
     file: 'alerting/delivery/fallbacks/fallbacks.ts',
     right: 'const dueAt = since + fallback.after',
     wrong: 'const dueAt = since + fallback.after / 2',
@@ -89,19 +89,19 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: '',
   },
   'an acknowledgement does not begin the wait again': {
-    seed: 10,
+    seed: 74,
     file: 'alerting/escalation/group-waits.ts',
     right: 'answerOf(acknowledgements.find(fingerprint),',
     wrong: 'answerOf(undefined,',
   },
   'each alert waits for itself': {
-    seed: 43,
+    seed: 74,
     file: 'alerting/escalation/wait.ts',
     right: 'hasNewAnswer ? noWait : known',
     wrong: 'noWait',
   },
   "a step comes before the route's receiver when an answer ends": {
-    seed: 110,
+    seed: 380,
     file: 'alerting/escalation/escalating-group.ts',
     right: 'hasNewWait && steps.length > 0',
     wrong: 'false',
@@ -137,7 +137,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'if (true || alerts.some(',
   },
   'a fallback sends the state of the last flush': {
-    seed: 43,
+    seed: 1,
     file: 'alerting/delivery/fallbacks/fallbacks.ts',
     right: 'recheckNotification(undelivered.notification, currentState, clock.now())',
     wrong: 'undelivered.notification',

@@ -13,6 +13,7 @@ test.each([
 
 test.each([
   ['450 4.7.1 Error: too much mail from 192.0.2.1', 'a limit of the server'],
+  ['550 5.7.1 Ratelimit exceeded', 'a limit of the server'],
   ['550 5.7.1 192.0.2.1 is on a block list', 'unblock'],
   ['554 5.7.1 Relay access denied', 'set auth_username'],
 ])('the advice for %s', (text, expected) => {

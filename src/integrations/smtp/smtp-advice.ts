@@ -5,7 +5,7 @@ import { type ConnectionSettings, settingsWith } from '../../platform/network/co
 import type { Step } from '../../platform/network/connection-step.ts'
 import type { MailServer } from '../mail.ts'
 import { SessionError } from './session-error.ts'
-import { isBlocked, isPermanent, type SmtpReply } from './smtp-reply.ts'
+import { isBlocked, isPermanent, type SmtpReply, withoutAddresses } from './smtp-reply.ts'
 
 const turnTlsOn = 'set force_implicit_tls to true'
 
@@ -69,8 +69,8 @@ export function accessAdvice(reply: SmtpReply, { couldEncrypt, login }: SessionS
   const { status, text } = reply
   if (isBlocked(reply)) return 'ask its operator to unblock this machine, or use another smarthost'
   // Postfix reports a refused EHLO only in its reply to RCPT.
-  if (/\b(?:helo|ehlo)\b/i.test(text.replace(/\S{1,64}@\S*/g, '')) && !/gr[ea]y.?list/i.test(text)) return helloAdvice
-  if (!isPermanent(reply) && /too (?:much|many)|\brate\b|\blimit|throttl/i.test(text) && !/recipients/i.test(text))
+  if (/\b(?:helo|ehlo)\b/i.test(withoutAddresses(text)) && !/gr[ea]y.?list/i.test(text)) return helloAdvice
+  if (!isPermanent(reply) && /too (?:much|many)|\brate\b|(?:\b|rate_?)limit|throttl/i.test(text) && !/recipients/i.test(text))
     return 'that is a limit of the server: raise it there, or give the receiver a rate_limit'
   // 530 demands STARTTLS (RFC 3207, 4) or a login (RFC 4954, 6). Enhanced codes x.7.y concern security and policy (RFC
   // 3463).

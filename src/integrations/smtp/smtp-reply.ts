@@ -26,7 +26,7 @@ export function isPermanent({ status, text }: SmtpReply): boolean {
 const rateLimit = /(?:(?<![a-z])rate[ _.-]{1,8}|rate)limit/i
 
 /** An address may contain any word, as in `550 <ratelimit@example.org>: User unknown`. */
-function withoutAddresses(text: string): string {
+export function withoutAddresses(text: string): string {
   return text.replace(/\S{1,64}@\S*/g, '')
 }
 

@@ -148,7 +148,10 @@ export class RetiredPaths {
         .flatMap((route) => this.#destinationsOf(route, snapshot))
         .map(idOf),
     )
-    const isFirst = (groups[0]?.route.id ?? snapshot.routeId) === snapshot.routeId
+    // A reload renames a rota, so its member has two incidents. If another group closed the old one at 10:10, and the
+    // alert returned before the rota's flush at 10:13, the member's last message would say "resolved".
+    const first = groups.find(({ route }) => config.rotas.has(route.receiver)) ?? groups[0]
+    const isFirst = (first?.route.id ?? snapshot.routeId) === snapshot.routeId
     return ({ notification }) => {
       const from = routeReceiverOf(notification)
       const isOurs =

@@ -70,7 +70,8 @@ export function accessAdvice(reply: SmtpReply, { couldEncrypt, login }: SessionS
   if (isBlocked(reply)) return 'ask its operator to unblock this machine, or use another smarthost'
   // Postfix reports a refused EHLO only in its reply to RCPT.
   if (/\b(?:helo|ehlo)\b/i.test(withoutAddresses(text)) && !/gr[ea]y.?list/i.test(text)) return helloAdvice
-  if (!isPermanent(reply) && /too (?:much|many)|\brate\b|(?:\b|rate_?)limit|throttl/i.test(text) && !/recipients/i.test(text))
+  const namesLimit = /too (?:much|many)|\brate\b|(?:\b|rate_?)limit|throttl/i.test(text)
+  if (!isPermanent(reply) && namesLimit && !/recipients/i.test(text))
     return 'that is a limit of the server: raise it there, or give the receiver a rate_limit'
   // 530 demands STARTTLS (RFC 3207, 4) or a login (RFC 4954, 6). Enhanced codes x.7.y concern security and policy (RFC
   // 3463).

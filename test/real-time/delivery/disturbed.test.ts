@@ -158,13 +158,15 @@ test.concurrent('receivers that were unavailable for a minute get the final stat
   // Waits for the longest back-off, and a little longer to detect repeated notifications.
   await expect.poll(() => router.metric('tocsin_notifications_pending'), { timeout: 60_000, interval: 500 }).toBe(0)
   await sleep(3000)
-  const final = [
+  const finalAfter = (absence: Absence) => [
     notified('Ends', '-1'),
+    // A receiver that hangs may have handled the resolution of this alert, so it is told that the alert is back.
+    ...(absence === 'hangs' ? [notified('Flaps', '1')] : []),
     notified('Grows', '1', '2', '3'),
     notified('New', '1'),
     notified('NewFlaps', '1'),
   ]
-  expect(receivers.map(({ received }) => notificationsIn(received.slice(4)))).toEqual(receivers.map(() => final))
+  expect(receivers.map(({ received }) => notificationsIn(received.slice(4)))).toEqual(absences.map(finalAfter))
   expect(receivers.slice(1).every(({ rejected: turnedAway }) => turnedAway > 10)).toBe(true)
   expect(notificationsIn(well.arrivals.map(({ payload }) => payload))).toEqual([
     notified('Ends', '1'),

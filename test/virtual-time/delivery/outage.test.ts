@@ -41,8 +41,12 @@ const missed = [
   'new alerts added: Grows@1 Grows@2 Grows@3',
 ]
 
+/** A receiver that gives no answer may have handled the resolution of Flaps, so it is told that this alert is back. */
+const missedBy = (name: string) =>
+  name === 'hangs' || name === 'closes' ? [...missed, 'new alerts added: Flaps'].sort() : missed
+
 const outages: Readonly<Record<string, Behaviour>> = {
-  refuses: { closes: true },
+  closes: { closes: true },
   hangs: { hangs: true },
   fails: { answers: 500 },
   throttles: { answers: 429 },
@@ -64,7 +68,7 @@ test('receivers that were down for an hour are sent the latest state of each gro
   const recover = at(outageTime.to, ...kinds.map(([name]) => receiver(`/${name}`, { answers: 200 })))
   await playTimeline({ steps: [...steps, goDown].toSorted((a, b) => a.at - b.at), until: outageTime.to - 1 }, testbed)
   // One for each group with a change since the outage began.
-  expect(await pending(testbed)).toBe(kinds.length * missed.length)
+  expect(await pending(testbed)).toBe(Object.keys(outages).flatMap(missedBy).length)
   const sent = await playTimeline({ steps: [recover], until: 3 * 3600 }, testbed)
   expect(await pending(testbed)).toBe(0)
 
@@ -73,7 +77,7 @@ test('receivers that were down for an hour are sent the latest state of each gro
   for (const [name] of kinds) {
     const afterwards = sentTo(name, outageTime.from)
     const lines = afterwards.map((each) => describeRequest(each).slice(name.length + 2))
-    expect([name, ...lines.sort()]).toEqual([name, ...missed])
+    expect([name, ...lines.sort()]).toEqual([name, ...missedBy(name)])
     const last = Math.max(...afterwards.map((each) => each.at))
     expect(`${name} ${last <= outageTime.to + 120}`, `at ${spanOf(last)}`).toBe(`${name} true`)
     expect(testbed.received().filter(({ to }) => to === `/${name}`).length).toBeLessThan(groups * 100)

@@ -15,20 +15,24 @@ const quoted = /"(?:[^"\\]|\\.)*"|'[^']*'(?![\p{L}\p{N}])|[“„][^“”]*[”
 const name = String.raw`"(?:[^"\\]|\\.)*"|[\p{L}_][\p{L}\p{N}_.:/-]*`
 const operator = '=~|!~|!=|==?'
 
-const separators = /(?:[\s,;，·•]|[-*](?=\s))*/uy
+const beforeMatcher = String.raw`(?=(?:${name})[ \t]*(?:${operator}))`
+/** Only the `and` before a matcher separates. That of `team=search and rescue` belongs to the value. */
+const conjunction = String.raw`(?:and\s|&&)\s*${beforeMatcher}`
+
+const separators = new RegExp(String.raw`(?:[\s,;，·•]|[-*](?=\s)|${conjunction})*`, 'iuy')
 const head = new RegExp(String.raw`(${name})[ \t]*(${operator})[ \t]*`, 'uy')
 const quotedValue = new RegExp(quoted, 'uy')
 const furtherValue = new RegExp(` (?:or|或) (${quoted})`, 'uy')
 /** A value without quotes ends with its line, or where another matcher begins. */
 const endOfValue = new RegExp(
-  String.raw`[\s,;，]*(?:\n|$)|(?:[\s,;，]|\s[·•-]\s)+(?=(?:${name})[ \t]*(?:${operator}))`,
-  'gu',
+  String.raw`[\s,;，]*(?:\n|$)|(?:[\s,;，]|\s[·•-]\s)+(?:${conjunction}|${beforeMatcher})|&&\s*${beforeMatcher}`,
+  'giu',
 )
 
 /**
- * Reads a text such as `job=node, team=db`, `DiskFull instance="db-1"`, `up{job="node"}`, or a list with a label on
- * each line. Quotes of any kind keep a value whole. Words without an operator at the beginning are the name of an
- * alert.
+ * Reads a text such as `job=node, team=db`, `job=node and team=db`, `DiskFull instance="db-1"`, `up{job="node"}`, or a
+ * list with a label on each line. Quotes of any kind keep a value whole. Words without an operator at the beginning
+ * are the name of an alert.
  * @throws MatcherSyntaxError
  */
 export function readTypedMatchers(typed: string): readonly Matcher[] {

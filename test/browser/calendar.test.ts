@@ -56,6 +56,16 @@ test('a day lists its entries by their start, each with its comment or its match
   expect(await page.getByTitle(longComment).count()).toBe(3)
 })
 
+test('a planned weekend fills its days', async () => {
+  await plan('team=network', 'New switches', 8 * 24 + 18, 11 * 24 + 6)
+  await using opened = await fixture.open('/silences/calendar?week=1', { timezoneId: 'UTC' })
+  const entries = opened.page.getByRole('link', { name: /^New switches/ })
+  await expect
+    .poll(async () => (await entries.allInnerTexts()).map((text) => text.split('\n')[1]))
+    .toEqual(['from 18:00', 'all day', 'all day', 'until 06:00'])
+  expect(await opened.page.getByText('Multi-day silences').count()).toBe(0)
+})
+
 test.each([1440, 375])('at %i px, in dark and in Chinese, the calendar fits and is accessible', async (width) => {
   const options = { viewport: { width, height: 800 }, colorScheme: 'dark', locale: 'zh-CN', timezoneId: 'UTC' } as const
   await using opened = await fixture.open('/silences/calendar', options)

@@ -76,7 +76,7 @@ test('one person silences two hosts for a night from suggestions, and another fi
   await second.page
     .getByText(/^night shift changed a silence created by planner \(end from .* 02:00 to .* 03:00\): new disks$/)
     .waitFor()
-  await second.page.getByText(/^until .* · planner: new disks/).waitFor()
+  await second.page.getByText(/^from .* 22:00 until .* 02:00 · planner: new disks/).waitFor()
   expect([...first.complaints, ...second.complaints]).toEqual([])
 })
 
@@ -91,6 +91,41 @@ test('only a near value raises doubts about the spelling, and a contradiction is
   expect(await preview(page).innerText()).not.toContain('spelling')
   await enter(page, 'env!=new')
   await page.getByText('No alert can satisfy all matchers for env.').waitFor()
+})
+
+test('an exclusion gets the offers of its opposite, and "and" separates matchers', async () => {
+  await using opened = await fixture.open('/silences/new?createdBy=spare-db')
+  const { page } = opened
+  await enter(page, 'instance!=db-2 and alertname=Slow')
+  await page.getByRole('button', { name: /^instance!~"db-2/ }).click()
+  await submit(page)
+  await expect
+    .poll(() => fixture.router.get('/api/v2/silences?filter=alertname="Slow"'))
+    .toMatchObject([
+      {
+        matchers: [
+          { name: 'instance', value: String.raw`db-2(\.example\.org)?(:[0-9]+)?`, isRegex: true, isEqual: false },
+          { name: 'alertname', value: 'Slow' },
+        ],
+      },
+    ])
+})
+
+test.each([
+  ['before "Later"', ['end', 'Later']],
+  ['after "Later"', ['Later', 'end']],
+  ['before a reload', ['Later', 'end', 'reload']],
+])('an end that was entered %s does not follow the start', async (_, steps) => {
+  await using opened = await fixture.open('/silences/new?filter={instance="db-7"}')
+  const { page } = opened
+  await page.getByText('Custom end').waitFor()
+  for (const step of steps) {
+    if (step === 'reload') await page.reload()
+    else await page.getByText(step === 'end' ? 'Custom end' : step, { exact: true }).click()
+    if (step === 'end') await page.getByLabel('End', { exact: true }).fill('2099-01-11T02:00')
+  }
+  for (const start of ['2099-01-10T12:00', '2099-01-10T22:00']) await page.getByLabel('Start time').fill(start)
+  await page.getByText('Sat 10 Jan 2099 22:00 to Sun 11 Jan 02:00, for 4 h.').waitFor()
 })
 
 test("an edit of a colleague's silence names the alerts that it releases, takes no name, and leaves a way to the successor", async () => {

@@ -3,10 +3,17 @@
 // @module-tag browser
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { WireSchedule } from '../../src/features/schedules/schema.ts'
 import { accessibilityFaults, type PageFixture, pageFixture } from '../support/page-fixture.ts'
 import { backup, schedulesPath } from '../support/timeline/schedule-timeline.ts'
 
+const week = 7 * 86_400_000
 let fixture: PageFixture
+
+async function scheduleBy(creator: string) {
+  const schedules = (await fixture.router.get(schedulesPath)) as WireSchedule[]
+  return schedules.find(({ createdBy }) => createdBy === creator)
+}
 
 beforeAll(async () => {
   fixture = await pageFixture({ configuration: 'route: { receiver: ops }\nreceivers: [{ name: ops }]' })
@@ -116,4 +123,47 @@ test('the draft of a silence outlasts Repeat and Back, but not the saved schedul
   await page.goto(`${fixture.router.url}/#/silences/new`)
   await page.getByText('Enter a matcher to see').waitFor()
   expect(await page.getByLabel('Comment').inputValue()).toBe('')
+})
+
+test('Repeat keeps the times, the zone and the creator, also after an earlier Repeat', async () => {
+  await using opened = await fixture.open('/silences/new?filter={team="cache"}', { timezoneId: 'Asia/Tokyo' })
+  const { page } = opened
+  await page.getByLabel('Creator').fill('cache-team')
+  await page.getByText('Until 9:00').click()
+  await page.getByRole('link', { name: 'Repeat…' }).click()
+  await page.getByRole('heading', { name: 'New schedule' }).waitFor()
+  expect(await page.getByLabel('Duration').inputValue()).toBe('2h')
+  expect(await page.getByLabel('Time zone').inputValue()).toBe('Asia/Tokyo')
+  expect(await page.getByLabel('First day', { exact: true }).isVisible()).toBe(false)
+  await page.getByLabel('Duration').fill('3h')
+
+  await page.goBack()
+  await page.getByText('Later', { exact: true }).click()
+  await page.getByLabel('Time zone').selectOption('Europe/Berlin')
+  // 1970 began on a Thursday.
+  const tuesday = new Date((Math.ceil(Date.now() / week) + 2) * week + (5 * week) / 7).toISOString().slice(0, 10)
+  await page.getByLabel('Start time').fill(`${tuesday}T01:00`)
+  await page.getByText('4 h', { exact: true }).click()
+  await page.getByRole('link', { name: 'Repeat…' }).click()
+  await page.getByLabel('First day', { exact: true }).waitFor()
+  expect(await accessibilityFaults(page)).toEqual([])
+  await page.getByRole('button', { name: 'Save schedule' }).click()
+  await expect
+    .poll(() => scheduleBy('cache-team'))
+    .toMatchObject({ cron: '0 1 * * TUE', duration: '4h', timeZone: 'Europe/Berlin', start: tuesday })
+})
+
+test('saving a schedule keeps what a colleague has changed in other fields', async () => {
+  await fixture.router.post(schedulesPath, { ...backup, cron: '0 22 * * SAT', timeZone: 'UTC', createdBy: 'shared' })
+  const schedule = await scheduleBy('shared')
+  await using opened = await fixture.open(`/silences/schedules/${schedule?.id}`)
+  const { page } = opened
+  await page.getByLabel('Comment').fill('Longer now')
+  await page.getByLabel('Duration').fill('5h')
+  const exclusion = { name: 'severity', value: 'critical', isRegex: false, isEqual: false }
+  const theirs = { matchers: [...(schedule?.matchers ?? []), exclusion], exceptions: ['2099-01-10'] }
+  await fixture.router.post(schedulesPath, { ...schedule, ...theirs })
+  await page.getByRole('button', { name: 'severity!="critical"', exact: true }).waitFor()
+  await page.getByRole('button', { name: 'Save schedule' }).click()
+  await expect.poll(() => scheduleBy('shared')).toMatchObject({ ...theirs, comment: 'Longer now', duration: '5h' })
 })

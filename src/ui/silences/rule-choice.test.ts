@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { choiceOf, ruleOf } from './rule-choice.ts'
+import { choiceOf, ruleOf, weeklyRuleAt } from './rule-choice.ts'
 
 test.each([
   [{ cron: '5 2 * * *' }, 'weekly'],
@@ -11,4 +11,11 @@ test.each([
 ])('%j is shown as %s, and saved unchanged', (rule, kind) => {
   expect(choiceOf(rule).kind).toBe(kind)
   expect(ruleOf(choiceOf(rule))).toEqual(rule)
+})
+
+test.each([
+  ['2027-01-03T00:05', '5 0 * * SUN'],
+  ['2027-01-04T23:30', '30 23 * * MON'],
+])('%s repeats as %s', (dateTime, cron) => {
+  expect(weeklyRuleAt(dateTime)).toBe(cron)
 })

@@ -40,6 +40,12 @@ export function ruleOf({ kind, days, time, cron, rrule }: RuleChoice): Rule | un
   return { cron: `${minute} ${hour} * * ${chosen.length === weekdays.length ? '*' : chosen.join()}` }
 }
 
+/** Returns the cron expression that repeats a time such as `2027-01-05T01:00` every week. */
+export function weeklyRuleAt(dateTime: string): string {
+  const at = new Date(`${dateTime}Z`)
+  return `${at.getUTCMinutes()} ${at.getUTCHours()} * * ${weekdays.at(at.getUTCDay() - 1)}`
+}
+
 /** Returns the name of one of the `weekdays` in the user's language. */
 export function weekdayName(day: string): string {
   // 2024 began on a Monday.

@@ -73,14 +73,20 @@ export function calendarEntries({ silences, schedules, occurrences }: Sources): 
   return entries.sort((a, b) => a.start - b.start)
 }
 
-/** Whether an entry is a silence of two days or more. It would be in every cell, and hide what changes. */
-export function lastsForDays({ start, end, occurrence }: CalendarEntry): boolean {
-  return occurrence === undefined && end - start >= 2 * day
+/**
+ * Whether an entry is a silence of two days or more that has begun. It would be in every cell, and hide what changes.
+ */
+export function isLongRunning({ start, end, occurrence }: CalendarEntry, now: Instant): boolean {
+  return occurrence === undefined && start <= now && end - start >= 2 * day
 }
 
-/** Returns the entries that overlap a day, except those that last for days. */
-export function entriesOn({ start, end }: CalendarDay, entries: readonly CalendarEntry[]): readonly CalendarEntry[] {
-  return entries.filter((entry) => entry.start < end && entry.end > start && !lastsForDays(entry))
+/** Returns the entries that overlap a day, except the long-running ones. */
+export function entriesOn(
+  { start, end }: CalendarDay,
+  entries: readonly CalendarEntry[],
+  now: Instant,
+): readonly CalendarEntry[] {
+  return entries.filter((entry) => entry.start < end && entry.end > start && !isLongRunning(entry, now))
 }
 
 /**

@@ -15,7 +15,7 @@ import { useMaySilence } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import type { SearchParams } from '../../url-search.ts'
-import { calendarEntries, dayAfter, entriesOn, lastsForDays } from './calendar-days.ts'
+import { calendarEntries, dayAfter, entriesOn, isLongRunning } from './calendar-days.ts'
 import classes from './calendar-page.module.css'
 import { DayColumn } from './day-column.tsx'
 import { ScheduleList } from './schedule-list.tsx'
@@ -51,18 +51,18 @@ function Week({ week }: { readonly week: number }) {
   const { data: silences } = useSilences()
   const { data: schedules } = useSchedules()
   const { data, error } = useOccurrences(dayAfter(today, week * 7, zone).start, dayAfter(today, week * 7 + 6, zone).end)
-  const { columns, lasting } = useMemo(() => {
-    const entries = silences && schedules && data && calendarEntries({ silences, schedules, ...data })
-    const days = Array.from({ length: 7 }, (_, index) => dayAfter(today, week * 7 + index, zone))
-    const columns = days.map((day) => ({ day, entries: entries && entriesOn(day, entries) }))
-    return { columns, lasting: entries?.filter(lastsForDays).length ?? 0 }
-  }, [silences, schedules, data, today, week, zone])
+  const entries = useMemo(
+    () => (silences && schedules && data ? calendarEntries({ silences, schedules, ...data }) : []),
+    [silences, schedules, data],
+  )
+  const days = Array.from({ length: 7 }, (_, index) => dayAfter(today, week * 7 + index, zone))
+  const lasting = entries.filter((entry) => isLongRunning(entry, now)).length
   return (
     <>
       <FieldError text={error?.message} />
       <div className={classes.week}>
-        {columns.map((column) => (
-          <DayColumn key={column.day.date} {...column} now={now} zone={zone} />
+        {days.map((day) => (
+          <DayColumn key={day.date} day={day} entries={entriesOn(day, entries, now)} now={now} zone={zone} />
         ))}
       </div>
       {lasting > 0 && (

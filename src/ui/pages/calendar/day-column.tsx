@@ -20,20 +20,15 @@ interface DayProps {
   readonly zone: TimeZone
 }
 
-/** @param entries undefined while they are loaded */
-export function DayColumn({
-  entries,
-  ...props
-}: DayProps & { readonly entries: readonly CalendarEntry[] | undefined }) {
+export function DayColumn({ entries, ...props }: DayProps & { readonly entries: readonly CalendarEntry[] }) {
   const [limit, setLimit] = useState(6)
   const { day, now, zone } = props
-  const hidden = (entries?.length ?? 0) - limit
+  const hidden = entries.length - limit
   return (
     <section className={classes.day} aria-current={day.start <= now && now < day.end ? 'date' : undefined}>
       <h2>{formatShortDay(day.start, now, zone)}</h2>
-      {entries?.length === 0 && <p className="quiet">{t`No silences`}</p>}
       <ul>
-        {shownEntries(entries ?? [], now, limit).map((entry) => (
+        {shownEntries(entries, now, limit).map((entry) => (
           <Entry key={entry.key} entry={entry} {...props} />
         ))}
       </ul>

@@ -1,6 +1,7 @@
 // The fields that the form of a schedule has in place of the start and the end of a silence.
 
 import { t } from '@lingui/core/macro'
+import { useState } from 'react'
 import type { WireRecurrence } from '../../../features/schedules/schema.ts'
 import { TextField } from '../../components/field/text-field.tsx'
 import { choiceOf, type RuleChoice, ruleOf } from '../../silences/rule-choice.ts'
@@ -32,28 +33,42 @@ export function recurrenceOf({ rule: choice, exceptions, ...texts }: RecurrenceD
 
 interface RecurrenceFieldsProps {
   readonly draft: RecurrenceDraft
-  readonly onChange: (draft: RecurrenceDraft) => void
+  readonly onChange: (change: Partial<RecurrenceDraft>) => void
 }
 
 export function RecurrenceFields({ draft, onChange }: RecurrenceFieldsProps) {
   const bind = (name: TextName) => ({
     value: draft[name],
-    onChange: (text: string) => onChange({ ...draft, [name]: text }),
+    onChange: (text: string) => onChange({ [name]: text }),
   })
   // The API also accepts times, which a date input cannot show.
   const typeOf = (name: TextName) => (draft[name].includes('T') ? 'text' : 'date')
+  const hasDates = draft.start + draft.until + draft.exceptions !== ''
+  // The fields stay open when the user empties the last of them.
+  const [isOpen, setOpen] = useState(hasDates)
   return (
     <>
-      <RuleField choice={draft.rule} onChange={(rule) => onChange({ ...draft, rule })} />
+      <RuleField choice={draft.rule} onChange={(rule) => onChange({ rule })} />
       <div className={classes.pair}>
         <TextField label={t`Duration`} placeholder="2h30m" {...bind('duration')} />
         <TextField label={t`Time zone`} placeholder="UTC" {...bind('timeZone')} />
       </div>
-      <div className={classes.pair}>
-        <TextField label={t`First day (optional)`} type={typeOf('start')} {...bind('start')} />
-        <TextField label={t`Last day (optional)`} type={typeOf('until')} {...bind('until')} />
-      </div>
-      <TextField label={t`Except on (optional)`} placeholder="YYYY-MM-DD, YYYY-MM-DD" {...bind('exceptions')} />
+      <details
+        className={classes.dates}
+        open={isOpen || hasDates}
+        onToggle={(event) => setOpen(event.currentTarget.open)}
+      >
+        <summary>{t`First day, last day and exceptions`}</summary>
+        <div className={classes.pair}>
+          <TextField label={t`First day`} type={typeOf('start')} {...bind('start')} />
+          <TextField
+            label={t({ message: 'Last day', context: 'of a schedule' })}
+            type={typeOf('until')}
+            {...bind('until')}
+          />
+        </div>
+        <TextField label={t`Except on`} placeholder="YYYY-MM-DD, YYYY-MM-DD" {...bind('exceptions')} />
+      </details>
     </>
   )
 }

@@ -2,11 +2,9 @@
 
 import { t } from '@lingui/core/macro'
 import { useNavigate } from '@tanstack/react-router'
-import { useState } from 'react'
 import type { WirePostableSilence } from '../../../api/v2/schema.ts'
 import type { WireRecurrence, WireSchedule } from '../../../features/schedules/schema.ts'
 import { useScheduleChanges, useSchedules } from '../../api/schedule-queries.ts'
-import { formatFilters } from '../../filter/chip.ts'
 import { clockTolerance } from '../../page-clock.ts'
 import { useServices } from '../../services.tsx'
 import { hasSameMatchers } from '../../silences/wire-silence.ts'
@@ -20,6 +18,7 @@ import { type RecurrenceDraft, RecurrenceFields, recurrenceDraftOf, recurrenceOf
 interface ScheduleFormProps {
   /** Empty for a new schedule. */
   readonly id: string
+  /** Fields that the user has not changed follow these two, so saving keeps what a colleague has changed meanwhile. */
   readonly initialSilence: SilenceDraft
   readonly initialRecurrence: WireRecurrence
   /** The name of the stored draft in which the user has clicked Repeat. It is kept for Back, until this is saved. */
@@ -31,10 +30,9 @@ export function ScheduleForm({ id, initialSilence, initialRecurrence, silenceDra
   const navigate = useNavigate()
   const { save } = useScheduleChanges()
   const { refetch } = useSchedules()
-  const [initial] = useState(initialSilence)
   const blankName = useBlankFormName()
-  const name = `schedule ${id || formatFilters(initial.chips).join() || blankName}`
-  const draftState = useDraft(initial, [name])
+  const name = `schedule ${id || blankName}`
+  const draftState = useDraft(initialSilence, [name])
   const { validated, change } = draftState
   const storedTimes = useStoredEdits<RecurrenceDraft>([`times of ${name}`])
   const times = { ...recurrenceDraftOf(initialRecurrence), ...storedTimes.edits }
@@ -58,7 +56,7 @@ export function ScheduleForm({ id, initialSilence, initialRecurrence, silenceDra
     if (recurrence === undefined) return t`Choose a day and a time.`
     const silence = postableFromDraft(draft, validated, undefined)
     const { matchers, createdBy, comment, annotations = {} } = silence
-    change({ unconfirmed: [...draft.unconfirmed, silence] })
+    if (id === '') change({ unconfirmed: [...draft.unconfirmed, silence] })
     await save({ id: id || (await findCreated(draft)), matchers, createdBy, comment, annotations, ...recurrence })
     if (silenceDraft !== undefined) discardStoredEdits(silenceDraft)
     toasts.done(t`Schedule saved`)

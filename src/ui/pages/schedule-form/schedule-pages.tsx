@@ -14,7 +14,9 @@ import { ScheduleForm } from './schedule-form.tsx'
 export function NewSchedulePage() {
   const params = useSearch({ strict: false }) as SearchParams // parseUrlSearch returns SearchParams
   const { settings } = useServices()
-  const timeZone = settings.timeZone.value === 'UTC' ? 'UTC' : new Intl.DateTimeFormat().resolvedOptions().timeZone
+  const cron = params.cron?.[0]
+  const zone = params.timeZone?.[0] ?? settings.timeZone.value
+  const timeZone = zone === 'local' ? new Intl.DateTimeFormat().resolvedOptions().timeZone : zone
   return (
     <>
       <PageTitle>{t`New schedule`}</PageTitle>
@@ -22,7 +24,12 @@ export function NewSchedulePage() {
         id=""
         silenceDraft={params.draft?.[0]}
         initialSilence={draftFromUrl(params, settings.creator.value)}
-        initialRecurrence={{ duration: '2h', timeZone }}
+        initialRecurrence={{
+          ...(cron && { cron }),
+          start: params.start?.[0] ?? '',
+          duration: params.duration?.[0] ?? '2h',
+          timeZone,
+        }}
       />
     </>
   )

@@ -37,6 +37,8 @@ export interface SilenceDraft {
   /** The value of a `datetime-local` input. Undefined means that the silence starts now. */
   readonly start: string | undefined
   readonly duration: DurationChoice
+  /** Which of the two times the user has entered first. Only an end that came second follows the start. */
+  readonly firstEntered: 'start' | 'end' | undefined
   readonly creator: string
   readonly comment: string
   readonly annotations: readonly Annotation[]
@@ -52,6 +54,7 @@ export function draftFromUrl(params: SearchParams, creator: string, inputZone = 
     unconfirmed: [],
     start: undefined,
     duration: { kind: 'for', duration: hour },
+    firstEntered: undefined,
     creator: params.createdBy?.at(-1) ?? creator,
     comment: params.comment?.at(-1) ?? '',
     annotations: [],

@@ -60,8 +60,8 @@ export function useStoredEdits<Content>(
 }
 
 /**
- * Returns a name for a form that begins blank, and so has the same URL as every other. The name is that of its entry in
- * the browser's history, which Back and a reload keep, but another click on "New silence" does not.
+ * Returns a name for a form whose URL does not identify it, such as a blank one. The name is that of its entry in the
+ * browser's history, which Back and a reload keep, but another click on "New silence" or "Repeat…" does not.
  */
 export function useBlankFormName(): string {
   const [key] = useState(useRouter().history.location.state.key)

@@ -6,6 +6,7 @@ import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { pathOfKey } from '../../../../model/delivery-path.ts'
 import { targetLabel } from '../../../../model/integration-name.ts'
 import { mentions, placeNames } from '../../../../model/labels/naming-labels.ts'
+import { minute } from '../../../../model/time/instant.ts'
 import { compareAlerts, type LineLabel } from '../../../alerts/alert-comparison.ts'
 import { formatDuration } from '../../../components/time/format-time.ts'
 import { matchersOf, parseChips } from '../../../filter/chip.ts'
@@ -88,9 +89,15 @@ function detailsOf(entry: WireHistoryEntry): readonly (string | undefined)[] {
   if (kind === 'alert firing') return [entry.alerts[0]?.labels.severity]
   if (kind === 'alert resolved' && startsAt && !entry.hasArrivedEnded) return [t`after ${duration}`]
   if ((kind === 'silence created' && !entry.replaces) || kind === 'alert acknowledged')
-    return [endsAt && t`until ${endsAt}`, [entry.createdBy, entry.comment].filter(Boolean).join(': ')]
+    return [endsAt && periodOf(entry), [entry.createdBy, entry.comment].filter(Boolean).join(': ')]
   if (kind === 'alerts suppressed') return [receiver, causeText(reason, byNames.join(', '))]
   if (receiver && kind.endsWith('failed')) return [receiver, error?.replace(/^(?:Post "<redacted>":|unexpected) /, '')]
   const isPlain = kind === 'notification sent' && !(error || by[0] || entry.fallbackFor || entry.escalatedFrom)
   return isPlain ? [targetLabel(receiver, entry.integration), reasonText(reason)] : [historyText(entry)]
+}
+
+/** A silence that was meant to start now may start a few seconds later, if the clock of its creator is ahead. */
+function periodOf({ at, startsAt = at, endsAt = '' }: WireHistoryEntry): string {
+  const isPlanned = Date.parse(startsAt) - Date.parse(at) >= minute
+  return isPlanned ? t`from ${startsAt} until ${endsAt}` : t`until ${endsAt}`
 }

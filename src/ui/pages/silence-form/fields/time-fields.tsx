@@ -2,17 +2,15 @@
 // phone.
 
 import { t } from '@lingui/core/macro'
-import { Link } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
 import { day, hour, type Instant } from '../../../../model/time/instant.ts'
-import { Button, buttonClass } from '../../../components/button/button.tsx'
+import { Button } from '../../../components/button/button.tsx'
 import { ChoiceGroup } from '../../../components/field/choice-group.tsx'
 import { SelectField } from '../../../components/field/select-field.tsx'
 import { TextField } from '../../../components/field/text-field.tsx'
 import { formatDayAndTime, formatDuration, formatShortTime } from '../../../components/time/format-time.ts'
 import { formatLocalDateTime, parseLocalDateTime } from '../../../components/time/local-date-time.ts'
 import { useNow } from '../../../components/time/times.tsx'
-import { formatFilters } from '../../../filter/chip.ts'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'
 import type { TimeZone } from '../../../settings/settings.ts'
@@ -20,6 +18,7 @@ import type { DraftErrors } from '../draft.ts'
 import form from '../draft-form.module.css'
 import { choiceId, presets } from '../duration-choice.ts'
 import type { DraftState } from '../use-draft.ts'
+import { RepeatLink } from './repeat-link.tsx'
 import classes from './time-fields.module.css'
 
 interface TimeFieldsProps {
@@ -36,7 +35,7 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
   const { draft, validated, change } = draftState
   const zone = useObservable(useServices().settings.timeZone)
   const now = useNow()
-  const { start, duration, inputZone } = draft
+  const { start, duration, inputZone, firstEntered } = draft
   const { end } = validated
   const lastStart = useRef<number>(undefined)
   useEffect(() => {
@@ -52,21 +51,21 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
     })
   }
   const moveStart = (moved: string): void => {
+    // Whoever enters the end Sunday 02:00, and then the start Saturday 22:00, means these four hours.
+    const keepsEnd = duration.kind === 'until' && firstEntered === 'end'
+    const movesEnd = duration.kind === 'until' && !keepsEnd && end !== undefined
     // While a date is being typed, the start is incomplete. The length then counts from the last complete one.
+    const length = movesEnd ? end - (lastStart.current ?? end) : 0
     const at = parseLocalDateTime(moved, inputZone)
-    if (
-      at !== undefined &&
-      lastStart.current !== undefined &&
-      duration.kind === 'until' &&
-      end !== undefined &&
-      end > lastStart.current
-    )
-      change({
-        start: moved,
-        duration: { kind: 'until', text: formatLocalDateTime(end + at - lastStart.current, inputZone) },
-      })
-    else change({ start: moved })
+    const text = at !== undefined && length > 0 ? formatLocalDateTime(at + length, inputZone) : undefined
+    change({
+      start: moved,
+      firstEntered: keepsEnd ? 'end' : 'start',
+      ...(text && { duration: { kind: 'until', text } }),
+    })
   }
+  const moveEnd = (text: string): void =>
+    change({ duration: { kind: 'until', text }, firstEntered: firstEntered ?? 'end' })
   const nextDay = duration.kind === 'until' ? dayAfter(duration.text) : undefined
   const isNextDayMeant =
     errors.duration !== undefined &&
@@ -82,6 +81,7 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
             onChange={(when) =>
               change({
                 start: when === 'now' ? undefined : formatLocalDateTime(Math.ceil(now / hour) * hour, inputZone),
+                firstEntered: duration.kind === 'until' ? 'end' : undefined,
               })
             }
             choices={[
@@ -102,13 +102,7 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
               {zoneField}
             </>
           )}
-          {isNew && draft.variants.length === 0 && (
-            <Link
-              className={buttonClass('text')}
-              to="/silences/schedules/new"
-              search={{ filter: formatFilters(draft.chips), comment: [draft.comment], draft: [draftState.name] }}
-            >{t`Repeat…`}</Link>
-          )}
+          {isNew && draft.variants.length === 0 && <RepeatLink draftState={draftState} />}
         </div>
       )}
       <div className={classes.duration}>
@@ -136,14 +130,12 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
             label={t`End`}
             type="datetime-local"
             value={duration.text}
-            onChange={(text) => change({ duration: { kind: 'until', text } })}
+            onChange={moveEnd}
             error={errors.duration}
           />
           {start === undefined && zoneField}
           {isNextDayMeant && nextDay !== undefined && (
-            <Button
-              onClick={() => change({ duration: { kind: 'until', text: nextDay } })}
-            >{t`End the next day`}</Button>
+            <Button onClick={() => moveEnd(nextDay)}>{t`End the next day`}</Button>
           )}
         </div>
       )}

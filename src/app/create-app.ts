@@ -241,7 +241,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
  * only after the server has started to listen.
  */
 function externalURLOf({ externalURL, externalURLGiven }: Options['web'], { addresses }: Listeners): string {
-  return externalURLGiven ? externalURL : resolveExternalURL({ external: '', port: addresses[0]?.port, hostname })
+  return externalURLGiven ? externalURL : resolveExternalURL({ external: '', port: addresses[0]?.port, hostname }).url
 }
 
 function environmentOf({ expandsEnvironment }: Options): NodeJS.ProcessEnv | undefined {

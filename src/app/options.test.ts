@@ -181,3 +181,22 @@ test('--help lists all flags that are not hidden, at most 80 columns wide', () =
   expect(parsed.message).not.toContain('web.ui-path')
   expect(parsed.message.split('\n').filter((line) => line.length > 80)).toEqual([])
 })
+
+test.each([
+  ['http://:9093', 'box', 'http://box:9093'],
+  ['https://<ip>:8443/am/', 'box', 'https://box:8443/am'],
+  ['http://', 'box', 'http://box'],
+  ['http:///am', 'box', 'http://box/am'],
+  ['http://x:99999', 'box', 'http://box:9093'],
+  ['http://:1', '<none>', 'http://localhost:1'],
+  ['', 'my box', 'http://localhost:9093'],
+  ['', '', 'http://localhost:9093'],
+])('the external URL %j on the machine %j becomes %s, with a warning', (external, name, expected) => {
+  const { web, warnings } = options([`--web.external-url=${external}`], { hostname: () => name })
+  expect(web.externalURL).toBe(expected)
+  expect(warnings).toEqual([expect.stringContaining(`links lead to ${new URL(expected).host}.`)])
+})
+
+test.each(['', 'http://alerts_1:9093'])('the external URL %j causes no warning', (external) => {
+  expect(options([`--web.external-url=${external}`]).warnings).toEqual([])
+})

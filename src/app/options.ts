@@ -170,6 +170,7 @@ function readOptions(scanned: Scanned, environment: Environment): Options {
     if (flags[name] === '') throw new CommandLineError(`--${name} must not be empty`)
   }
   const peerName = flags['cluster.peer-name'] || randomPeerName(environment)
+  const { warnings, ...web } = readWebOptions(flags, environment)
   return {
     configFile: flags['config.file'],
     overlayFile: flags['config.overlay'] || overlayUnderOperator(flags['config.file']),
@@ -192,12 +193,12 @@ function readOptions(scanned: Scanned, environment: Environment): Options {
       perAlertnameLimit: Math.max(flags['alerts.per-alertname-limit'], 0),
     },
     dispatch: { startDelay: Math.max(flags['dispatch.start-delay'], 0) },
-    web: readWebOptions(flags, environment),
+    web,
     cluster: readClusterOptions(flags, { peerName, scanned }),
     engine: readEngineOptions(flags, { name: peerName, processId: randomPeerName(environment) }),
     features,
     log: { level: flags['log.level'], format: flags['log.format'] },
-    warnings: [...features.warnings, ...warnAboutFlagsWithoutEffect(scanned)],
+    warnings: [...features.warnings, ...warnings, ...warnAboutFlagsWithoutEffect(scanned)],
   }
 }
 
@@ -221,14 +222,14 @@ function readHistoryOptions(flags: ServerFlagValues): Options['history'] {
   }
 }
 
-function readWebOptions(flags: ServerFlagValues, environment: Environment): WebOptions {
+function readWebOptions(flags: ServerFlagValues, environment: Environment): WebOptions & Pick<Options, 'warnings'> {
   const listenAddresses = flags['web.systemd-socket']
     ? systemdSockets(environment.variables, environment.pid)
     : withFlagName('web.listen-address', () => flags['web.listen-address'].map(readListenAddress))
   const first = listenAddresses[0]
   const port = first?.kind === 'tcp' ? first.port : undefined
   const external = flags['web.external-url']
-  const externalURL = withFlagName('web.external-url', () =>
+  const { url: externalURL, warnings } = withFlagName('web.external-url', () =>
     resolveExternalURL({ external, port, hostname: environment.hostname }),
   )
   const getConcurrency = flags['web.get-concurrency']
@@ -244,6 +245,7 @@ function readWebOptions(flags: ServerFlagValues, environment: Environment): WebO
     corsOrigin: withFlagName('web.cors.origin', () => readOriginPattern(flags['web.cors.origin'])),
     maxBodySize: flags['web.max-body-size'],
     viewsFile: flags['web.views-file'],
+    warnings,
   }
 }
 

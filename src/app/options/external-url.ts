@@ -13,18 +13,33 @@ export interface ExternalURLInput {
 
 /**
  * Returns the external URL, percent-encoded and without a trailing slash. By default, it consists of http://, the host
- * name and the port. Throws a CommandLineError if the URL is invalid.
+ * name and the port. Throws a CommandLineError if Alertmanager would reject the URL.
+ *
+ * Alertmanager accepts `http://:9093`, which an empty variable leaves, and `http://<ip>:9093`. No browser can open
+ * these, so their host is replaced, with a warning.
  */
-export function resolveExternalURL({ external, port, hostname }: ExternalURLInput): string {
-  const written = external === '' ? `http://${hostname()}:${port ?? ''}/` : external
-  const url = parse(written)
+export function resolveExternalURL({ external, port, hostname }: ExternalURLInput): {
+  readonly url: string
+  readonly warnings: readonly string[]
+} {
+  const ownPort = `:${port ?? ''}`
+  const url = parse(external || `http://${ownPort}`)
   if (url.scheme !== 'http' && url.scheme !== 'https') {
-    throw new CommandLineError(`"${written}": invalid "${url.scheme}" scheme, only 'http' and 'https' are supported`)
+    throw new CommandLineError(`"${external}": invalid "${url.scheme}" scheme, only 'http' and 'https' are supported`)
   }
   const path = url.path.replace(/\/+$/, '')
-  const resolved = formatGoUrl(path === url.path ? url : { ...url, path, rawPath: '' })
-  if (url.host === '' || !URL.canParse(resolved)) throw new CommandLineError(`"${written}" is not a URL`)
-  return resolved
+  const trimmed = path === url.path ? url : { ...url, path, rawPath: '' }
+  const withHost = (host: string): string => formatGoUrl({ ...trimmed, host, opaque: '' })
+  const isUsable = (host: string): boolean => host !== '' && URL.canParse(withHost(host))
+  if (isUsable(url.host)) return { url: withHost(url.host), warnings: [] }
+
+  const writtenPort = /:\d*$/.exec(url.host)?.[0] ?? ''
+  const suffix = isUsable(`localhost${writtenPort}`) ? writtenPort : ownPort
+  const hasName = isUsable(hostname() + suffix)
+  const host = (hasName ? hostname() : 'localhost') + suffix
+  const cause = external === '' ? `This machine's name "${hostname()}"` : `The host "${url.host}" in --web.external-url`
+  const warning = `${cause} cannot be used in a link, so links lead to ${host}. Set --web.external-url to the address at which people reach Tocsin`
+  return { url: withHost(host), warnings: external === '' && hasName ? [] : [warning] }
 }
 
 /**

@@ -122,7 +122,7 @@ export const serverFlags = {
   }),
   'web.external-url': text({
     placeholder: 'URL',
-    help: 'URL at which users reach this server, for links in notifications. Its path is the prefix for all endpoints. By default, built from http://, the host name and the port.',
+    help: 'URL at which users reach this server, for links in notifications. Its path is the prefix for all endpoints. By default, built from http://, the host name and the port. An empty or unusable host is replaced by the host name, with a warning.',
   }),
   'web.route-prefix': text({
     placeholder: 'PATH',

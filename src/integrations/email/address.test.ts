@@ -6,6 +6,7 @@ describe('addresses', () => {
   test.each([
     ['a@b', ['a@b']],
     [' a@b\t, c@d ', ['a@b', 'c@d']],
+    ['a@b,\n  c@d\n', ['a@b', 'c@d']],
     [',, a@b,,c@d,', ['a@b', 'c@d']],
     ['Jane Doe <jane@example.org>', ['jane@example.org']],
     ['<jane@example.org>', ['jane@example.org']],
@@ -47,7 +48,7 @@ describe('addresses', () => {
     ['""@b', 'missing address before "@b"'],
     ['a@b c@d', 'missing comma before "c@d"'],
     ['a@b; c@d', 'missing comma before "; c@d"'],
-    ['a@b,\nc@d', 'missing address or name before "\\nc@d"'],
+    ['a@b\nc@d', 'missing comma before "c@d"'],
     ['<a@b', 'missing > at the end'],
     ['a@b (open', 'unclosed comment at the end'],
     ['G: a@b', 'missing comma at the end'],

@@ -1,6 +1,7 @@
 // Parses lists of email addresses: the part of RFC 5322 (3.4) that Alertmanager accepts, with UTF-8 as in RFC 6532.
 // Nodemailer's parser accepts any text, so it cannot report a typo.
 
+import { joinLines } from './join-lines.ts'
 import { isDotAtom, matchEnd, type Tokens, tokenize, tokenValue } from './tokenize.ts'
 
 /** An address without its display name, such as `a@example.org` for `A <a@example.org>`. */
@@ -69,11 +70,11 @@ const brokenMailboxes: Readonly<Record<string, RegExp>> = {
 const brokenSeparators: Readonly<Record<string, RegExp>> = { 'unclosed comment': sticky(unclosedComment) }
 
 /**
- * Parses a list of addresses, including the members of groups. Throws an Error that shows the position of a syntax
- * error.
+ * Parses a list of addresses, including the members of groups. It may have several lines. Throws an Error that shows
+ * the position of a syntax error.
  */
 export function parseAddressList(text: string): readonly Address[] {
-  const tokens = validTokens(text)
+  const tokens = validTokens(joinLines(text))
   const { shape } = tokens
   const addresses: Address[] = []
   for (let at = shape.indexOf('@'); at >= 0; at = shape.indexOf('@', at + 1)) {
@@ -85,15 +86,15 @@ export function parseAddressList(text: string): readonly Address[] {
 }
 
 /**
- * Returns the names in a list of addresses, in their order. A comment within a name follows that name. Throws like
- * parseAddressList.
+ * Returns the names in a list of addresses, in their order. A comment within a name, as in `Monitoring (prod)`, is a
+ * part of that name, and also follows it. Throws like parseAddressList.
  */
 export function findNames(text: string): readonly NameInList[] {
   const tokens = validTokens(text)
   const offset = (index: number): number => tokens.offsets[index] ?? text.length
   const names: NameInList[] = []
   for (const { 0: shape, index } of tokens.shape.matchAll(nameShapes)) {
-    const words = Array.from(shape.matchAll(new RegExp(word, 'g')), (match) => tokenValue(tokens, index + match.index))
+    const words = Array.from(shape.matchAll(/[^ ]/g), (match) => tokenValue(tokens, index + match.index))
     names.push({ start: offset(index), end: offset(index + shape.length), name: words.join(' ') })
   }
   for (const { index } of tokens.shape.matchAll(/c/g)) {

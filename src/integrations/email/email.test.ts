@@ -112,3 +112,21 @@ test('a failure of the transport is returned', async () => {
   const { result } = await send({}, { sent: false, retry: true, error: 'MAIL was refused: 550 no' })
   expect(result).toMatchObject({ sent: false, retry: true, reason: 'other', error: 'MAIL was refused: 550 no' })
 })
+
+test('joins the lines of headers and addresses', async () => {
+  const { sent } = await send({
+    to: 'a@x,\n  B\n  <b@x>\n',
+    from: 'from@x\n',
+    headers: { Subject: '\n  {{ alertname }}\r\n\n  is full\n' },
+  })
+  expect(sent[0]?.mail).toMatchObject({ from: 'from@x', to: ['a@x', 'b@x'] })
+  expect(textOf(sent[0]?.mail)).toMatch(/^Subject: Disk is full\r\nTo: a@x, B <b@x>\r\nFrom: from@x\r\n/)
+})
+
+test.each(['\n', '\r', '\r\n', '\r\n\r\n'])('%j adds no header and no recipient', async (lineBreak) => {
+  const { sent } = await send({ headers: { Subject: `a${lineBreak}Bcc: b@x`, Cc: `a@x${lineBreak}Bcc: b@x` } })
+  expect(sent[0]?.mail.to).toEqual(['to@x'])
+  expect(textOf(sent[0]?.mail)).not.toMatch(/^Bcc/m)
+  for (const rest of ['b@x', 'Bcc: b@x', 'Bcc: b@x;', 'RCPT TO:<b@x>'])
+    expect(await send({ to: `a@x${lineBreak}${rest}` })).toMatchObject({ result: { sent: false }, sent: [] })
+})

@@ -28,7 +28,7 @@ export function encodeAsWords(text: string): string {
  */
 export function encodeAddressHeader(text: string): string {
   if (isPrintable(text)) return text
-  const line = text.replace(/[\r\n]+/g, ' ').trim()
+  const line = text.trim()
   let names: readonly NameInList[]
   try {
     names = findNames(line)

@@ -2,12 +2,13 @@
 // notify/email/email.go. The functions are pure: they take the time and random values as arguments.
 //
 // nodemailer's MimeNode is not used, because it would change the headers: it drops empty ones and a To without an
-// address, and replaces line breaks.
+// address.
 
 import { createHash } from 'node:crypto'
 import type { Instant } from '../../model/time/instant.ts'
 import type { WriteText } from '../../platform/template/compile/rendering.ts'
 import { encodeAddressHeader, encodeAsWords, encodeHeaderText } from './encoded-word.ts'
+import { joinLines } from './join-lines.ts'
 import { MailData } from './mail-data.ts'
 import { writeQuotedPrintable } from './quoted-printable.ts'
 import type { EmailConfig } from './schema.ts'
@@ -54,7 +55,7 @@ export function mailHeaders(config: Pick<EmailConfig, 'headers' | 'to' | 'from'>
 
 /** Returns the bytes of the mail. See OutgoingMail.data. */
 export function composeMail(content: MailContent, metadata: MailMetadata): readonly Uint8Array[] {
-  const headers = Array.from(content.headers, ([name, value]) => headerLines(name, value))
+  const headers = Array.from(content.headers, ([name, value]) => headerLines(name, joinLines(value)))
   if (!content.headers.has('Message-Id')) headers.push(`Message-Id: ${metadata.messageId}`)
   if (content.thread !== undefined) headers.push(`References: ${content.thread}`, `In-Reply-To: ${content.thread}`)
   headers.push(

@@ -22,8 +22,8 @@ export interface EmailCase {
   readonly isSentInPart?: true
   /** Alertmanager fails. Tocsin succeeds, with the commands that Alertmanager has sent in the case of this name. */
   readonly sentLike?: string
-  /** The header To, where Alertmanager puts addresses into encoded words, which RFC 2047 forbids. */
-  readonly ourTo?: string
+  /** A header that differs on purpose, such as a To in which Alertmanager encodes addresses, against RFC 2047. */
+  readonly ourHeader?: string
   /** For a difference on purpose: the reason, and the expected lines of the session. */
   readonly ours?: { readonly why: string; readonly lines: readonly string[] }
 }
@@ -51,7 +51,11 @@ export const emailCases: readonly EmailCase[] = [
   { name: 'a long subject beyond ASCII', options: { headers: { Subject: 'ü'.repeat(60) + ' a b c '.repeat(20) } } },
   { name: 'a long subject of characters of many widths', options: { headers: { Subject: 'aé世😀'.repeat(25) } } },
   { name: 'a long subject of ASCII', options: { headers: { Subject: 'word '.repeat(40) } } },
-  { name: 'line breaks in a subject', options: { headers: { Subject: 'one\ntwo\r\nBcc: three@example.org' } } },
+  {
+    name: 'line breaks in a subject',
+    ourHeader: 'Subject: one two Bcc: three@example.org',
+    options: { headers: { Subject: 'one\ntwo\r\nBcc: three@example.org' } },
+  },
   { name: 'a tab and spaces in a subject', options: { headers: { Subject: '\ta  b ' } } },
   {
     name: 'header names in mixed case',
@@ -73,8 +77,8 @@ export const emailCases: readonly EmailCase[] = [
   { name: 'a configured Message-Id', options: { headers: { 'message-id': '<one@example.org>' } } },
   {
     name: 'display names',
-    ourTo:
-      '"Doe, Jane" <jane@example.org>, =?utf-8?q?J=C3=B6rg?= <joerg@example.org> , plain@example.org (a (nested) comment)',
+    ourHeader:
+      'To: "Doe, Jane" <jane@example.org>, =?utf-8?q?J=C3=B6rg?= <joerg@example.org> , plain@example.org (a (nested) comment)',
     options: {
       from: 'Alert Manager <am@example.org>',
       to: '"Doe, Jane" <jane@example.org>, Jörg <joerg@example.org> , plain@example.org (a (nested) comment)',
@@ -91,7 +95,7 @@ export const emailCases: readonly EmailCase[] = [
   { name: 'superfluous commas', options: { to: ', a@example.org,, b@example.org , ,' } },
   {
     name: 'addresses beyond ASCII',
-    ourTo: 'jörg@exämple.org',
+    ourHeader: 'To: jörg@exämple.org',
     options: { to: 'jörg@exämple.org' },
     script: { extensions: ['8BITMIME', 'SMTPUTF8'] },
     ours: {
@@ -126,7 +130,11 @@ export const emailCases: readonly EmailCase[] = [
   { name: 'a space before a closing angle bracket', options: { to: 'Jane <j@example.org >' } },
   { name: 'semicolons between addresses', options: { to: 'a@example.org; b@example.org' } },
   { name: 'a space between addresses', options: { to: 'a@example.org b@example.org' } },
-  { name: 'a line break between addresses', options: { to: 'a@example.org,\n b@example.org' } },
+  {
+    name: 'a line break between addresses',
+    sentLike: 'tabs around addresses',
+    options: { to: 'a@example.org,\n b@example.org' },
+  },
   { name: 'an encoded display name', options: { to: '=?utf-8?q?J=C3=B6rg?= <j@example.org>' } },
   { name: 'a nested group', options: { to: 'A: B: b@example.org;;' } },
   { name: 'an unclosed group', options: { to: 'A: b@example.org' } },

@@ -63,7 +63,7 @@ describe(`as ${recording.server} says it`, () => {
       const mail = recorded.mail && {
         ...recorded.mail,
         headers: recorded.mail.headers.map((line) =>
-          one.ourTo && line.startsWith('To: ') ? `To: ${one.ourTo}` : line,
+          one.ourHeader?.startsWith(line.slice(0, line.indexOf(':') + 1)) ? one.ourHeader : line,
         ),
       }
       expect(ours && meaningOf(ours)).toEqual(

@@ -91,8 +91,10 @@ function startOfLine(text: string, offset: number): readonly number[] {
 
 /** Returns the offsets of all lines of a quoted string except the first one. */
 function linesUpToQuote(text: string, from: number, quote: string): readonly number[] {
-  const end = text.indexOf(quote, from)
-  if (end < 0) return []
+  const quotesAndEscapes = text.slice(from).matchAll(quote === '"' ? /\\.|"/gs : /''|'/g)
+  const closing = quotesAndEscapes.find(([found]) => found === quote)
+  if (closing === undefined) return []
+  const end = from + closing.index
   const starts: number[] = []
   for (let i = text.indexOf('\n', from); i >= 0 && i < end; i = text.indexOf('\n', i + 1))
     starts.push(...startOfLine(text, i + 1))

@@ -5,12 +5,13 @@
 
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type Plugin } from 'vite'
+import manifest from './package.json' with { type: 'json' }
 import { adaptPackages, copySqlite } from './scripts/shipped-packages.ts'
 
 export default defineConfig(({ mode }) => ({
   publicDir: false,
   plugins: [
-    markAsCommonJs(),
+    addManifest(),
     loadOnFirstUse(['node:https', 'node:http2', 'semver']),
     escapeNonAscii(),
     adaptPackages(),
@@ -81,12 +82,13 @@ function isWorker(mode: string): boolean {
   return mode === 'worker' || mode === 'disk-worker' || mode === 'simulation-worker'
 }
 
-/** Adds a package.json that overrides `"type": "module"` of the package. */
-function markAsCommonJs(): Plugin {
+/** Adds a package.json that overrides `"type": "module"` of the package, and has the version that was built. */
+function addManifest(): Plugin {
   return {
-    name: 'mark-as-commonjs',
+    name: 'add-manifest',
     generateBundle() {
-      this.emitFile({ type: 'asset', fileName: 'package.json', source: '{ "type": "commonjs" }\n' })
+      const source = `{ "type": "commonjs", "version": "${manifest.version}" }\n`
+      this.emitFile({ type: 'asset', fileName: 'package.json', source })
     },
   }
 }

@@ -20,3 +20,7 @@ export const diskWorkerFile = new URL(`${entries}disk-worker.${extension}`, impo
 
 /** Like `workerFile`, for the processes that simulate configurations. */
 export const simulationWorkerFile = new URL(`${entries}simulation-worker.${extension}`, import.meta.url)
+
+/** The file with Tocsin's version. The build has its own, because `git pull` changes that of the package. */
+export const manifestFile =
+  extension === 'ts' ? packageFile('package.json') : new URL(`${entries}package.json`, import.meta.url)

@@ -1,7 +1,7 @@
 // The version of Tocsin, and the version of Alertmanager that it is compatible with.
 
 import { readFileSync } from 'node:fs'
-import { packageFile } from './package-files.ts'
+import { manifestFile } from './package-files.ts'
 
 /** The build information that /api/v2/status, the metrics and --version show. */
 export interface BuildInfo {
@@ -28,7 +28,7 @@ export const compatibleWith = '0.35.1'
  * @throws Error when package.json is missing or has no version
  */
 export function readBuildInfo(): BuildInfo {
-  const manifest: unknown = JSON.parse(readFileSync(packageFile('package.json'), 'utf8'))
+  const manifest: unknown = JSON.parse(readFileSync(manifestFile, 'utf8'))
   const version = (manifest as { readonly version?: unknown }).version
   if (typeof version !== 'string') throw new Error('package.json beside this program has no version')
   return {

@@ -1,8 +1,9 @@
 // bin/tocsin is a shell script and a JavaScript file at once, because people run it in both ways.
 
-import { symlinkSync } from 'node:fs'
+import { cpSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import manifest from '../../../package.json' with { type: 'json' }
 import { nodeExecutable, startRouter } from '../../support/processes/alert-router.ts'
 import { run } from '../../support/processes/child-process.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
@@ -33,4 +34,12 @@ describe.each([
       stderr: expect.stringMatching(/^amtool: error: /),
     })
   })
+})
+
+test('an old build keeps its version when the sources are updated', async () => {
+  await using scratch = await scratchDirectory()
+  cpSync(join(bin, '../../dist'), join(scratch.path, 'dist'), { recursive: true })
+  await scratch.write('package.json', JSON.stringify({ ...manifest, version: '99.0.0' }))
+  const { stdout } = await run([nodeExecutable, join(scratch.path, 'dist/main.js'), '--version'])
+  expect(stdout).toContain(`version ${manifest.version} `)
 })

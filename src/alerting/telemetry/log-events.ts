@@ -219,7 +219,14 @@ function logStorage({ logger }: LogListenerOptions): Listeners {
   // The log lines are throttled, because a disk that is nearly full may fail and recover with every other write.
   const failures = new Map<string, Logger>()
   const recoveries = logger.throttled()
+  let hasWaited = false
   return {
+    'storage locked': ({ directory, maxWait }) => {
+      // A process that shuts down releases its files one after the other.
+      if (hasWaited) return
+      hasWaited = true
+      logger.warn('Waiting for another process to release the data directory', { directory, maxWaitMs: maxWait })
+    },
     'storage failed': ({ file, tables, error }) => {
       const throttled = failures.get(file) ?? logger.throttled()
       failures.set(file, throttled)

@@ -214,6 +214,8 @@ export type TocsinEvent =
       readonly tables: readonly string[]
       readonly error: string
     }
+  /** The start waits, because another process has locked a file of the directory. */
+  | { readonly type: 'storage locked'; readonly directory: string; readonly maxWait: Duration }
   | { readonly type: 'storage recovered'; readonly file: string }
   /** Emitted when the disk has not responded for some seconds, and when it responds again. */
   | { readonly type: 'storage stalled'; readonly directory: string; readonly isStalled: boolean }

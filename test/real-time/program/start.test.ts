@@ -50,6 +50,21 @@ test('a storage directory that cannot be created ends the start with one error',
   expect(errors).toEqual([expect.stringContaining('/proc/1/data-tocsin')])
 })
 
+test('a start says once that it waits for the data directory, and continues when that is free', async () => {
+  await using scratch = await scratchDirectory()
+  const configFile = await scratch.write('a.yml', 'route: { receiver: a }\nreceivers: [{ name: a }]\n')
+  const options = { configFile, directory: scratch.path }
+  await using first = await startRouter('tocsin', options)
+  await using second = startRouterProcess('tocsin', { ...options, port: await freePort() })
+  await second.printed(/Waiting for another process/)
+  await first.process.stop()
+  await second.printed(/Listening on/)
+  expect([first.process, second].map((each) => each.output().match(/Waiting for another/g)?.length)).toEqual([
+    undefined,
+    1,
+  ])
+})
+
 test('a command loads neither the server nor what reads configurations', async () => {
   const [node = '', main = ''] = serverCommand.filter((word) => word.startsWith('/'))
   const script = `

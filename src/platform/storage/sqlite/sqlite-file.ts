@@ -83,7 +83,7 @@ export class SqliteFile {
     this.path = options.path
     this.#options = options
     try {
-      this.#connection = this.#connect(lockTimeoutAtStart)
+      this.#connection = this.#connectAtStart()
     } catch (thrown) {
       const error = this.#fail(thrown, [])
       if (error.code === 'in use' || error.code === 'no locks' || error.code === 'newer') throw error
@@ -239,6 +239,17 @@ export class SqliteFile {
     this.#disconnect()
     this.#connection = this.#connect(0)
     return 'reopened'
+  }
+
+  /** The first try does not wait, so that a wait can be announced. */
+  #connectAtStart(): Connection {
+    try {
+      return this.#connect(0)
+    } catch (error) {
+      if (!(error instanceof StorageError && error.code === 'in use')) throw error
+      this.#options.bus.emit({ type: 'storage locked', directory: dirname(this.path), maxWait: lockTimeoutAtStart })
+      return this.#connect(lockTimeoutAtStart)
+    }
   }
 
   #connect(lockTimeout: number): Connection {

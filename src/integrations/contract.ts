@@ -47,6 +47,8 @@ interface IntegrationTraits<C, G> {
   readonly maxAtOnce?: number
   /** Whether it sends the alerts as JSON for a program, and has no default texts for people. */
   readonly sendsRawAlerts?: boolean
+  /** Returns the options of an entry that are rendered as HTML, by their keys. Loading a configuration checks them. */
+  htmlTemplates?(config: C): Readonly<Record<string, string>>
   /** Returns the server to which an entry submits its mails. */
   mailServer?(input: MailServerInput<C>): MailServer | undefined
   /** Returns the HTTP client options of an entry, if they are not just its `http_config`. */

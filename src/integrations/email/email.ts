@@ -54,6 +54,7 @@ export const email = defineIntegration({
     // contains these headers only for receivers in use.
     return inUse ? { ...inherited, headers: mailHeaders(inherited) } : inherited
   },
+  htmlTemplates: ({ html }) => ({ html }),
   mailServer: (input) => input.config.smarthost && serverWithTokens(input),
   compose: (input) => buildMail(input, createMetadata(input.now)),
   send,

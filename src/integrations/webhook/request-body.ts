@@ -68,7 +68,8 @@ function renderRaw(input: RequestInput<WebhookConfig>, payload: Payload, templat
   return body
 }
 
-function isHtmlType(contentType: string): boolean {
+/** Whether a text in `body` with this media type is rendered as HTML. */
+export function isHtmlType(contentType: string): boolean {
   return /^text\/html\b/i.test(contentType)
 }
 

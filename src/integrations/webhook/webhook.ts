@@ -10,7 +10,7 @@ import { idempotencyKey } from '../rendering/idempotency-key.ts'
 import { emptyOptionMessage, optionRenderer } from '../rendering/option-renderer.ts'
 import { type Payload, payloadOf } from '../rendering/payload.ts'
 import { adviseOnWebhook, classifyWebhookResponse } from './classify-response.ts'
-import { contentTypeOf, requestBody } from './request-body.ts'
+import { contentTypeOf, isHtmlType, requestBody } from './request-body.ts'
 import { type WebhookConfig, webhookConfig } from './schema.ts'
 import { dingtalkSignature, feishuSignature, signatureHeaders, signingKey } from './signature.ts'
 
@@ -20,6 +20,7 @@ export const webhook = defineIntegration({
   config: webhookConfig,
   service: (config) => [config.url, config.urlFile],
   sendsRawAlerts: true,
+  htmlTemplates: ({ body, contentType }) => (typeof body === 'string' && isHtmlType(contentType) ? { body } : {}),
   compose: webhookRequest,
   send,
 })

@@ -63,8 +63,8 @@ export class DecodeContext {
   readonly templates: ScalarNode[] = []
   /** The same for URLs, which no message may quote. */
   readonly secretTemplates: ScalarNode[] = []
-  /** The texts of matchers, with what they were read as. A later check looks for slips in them. */
-  readonly matchers: { readonly range: Range; readonly parsed: readonly Matcher[] }[] = []
+  /** Matchers, also those of mappings such as `match`, with what they were read as. A later check looks for slips. */
+  readonly matchers: { readonly range: Range; readonly parsed: readonly Matcher[]; readonly isMapping?: true }[] = []
   /** The files that will be read later, such as those that contain passwords. */
   readonly files: FileReference[] = []
   readonly mode: MatcherMode
@@ -212,6 +212,14 @@ export class DecodeContext {
     const content = node?.kind === 'alias' ? node.target : node
     const item = content?.kind === 'sequence' ? content.items[index] : undefined
     return item ?? this.positionOf(value, key)
+  }
+
+  /** Returns the position of the character at `index` in the text that a decoded object has at `key`. */
+  positionInText(value: object, key: string, index: number): Located {
+    const node = this.#origins.get(value)?.entries.get(key)?.value
+    const content = node?.kind === 'alias' ? node.target : node
+    if (content?.kind !== 'scalar') return this.positionOf(value, key)
+    return { range: this.diagnostics.findCharacter(content, index) ?? content.range }
   }
 
   /** Returns the position of a key of a decoded object, rather than of the key's value. */

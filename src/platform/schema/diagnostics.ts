@@ -3,7 +3,7 @@
 
 import type { Problem, Severity } from './config-error.ts'
 import type { SourceText } from './source-text.ts'
-import type { ContentNode, Located, Range, YamlNode } from './yaml/yaml-node.ts'
+import type { ContentNode, Located, Range, ScalarNode, YamlNode } from './yaml/yaml-node.ts'
 
 /** A mistake at a position of the file. */
 export interface Finding extends Located {
@@ -168,6 +168,20 @@ export class Diagnostics {
         return { start: offset + start, end: offset + end }
     }
     return undefined
+  }
+
+  /**
+   * Returns the position of the character at `index` in a node's text. The file has the same characters in the same
+   * order, with indentation, quotes and backslashes between them. Undefined if it lacks one, as with `\u00e9`.
+   */
+  findCharacter(node: ScalarNode, index: number): Range | undefined {
+    const { source, offset, range } = this.#place(node.range)
+    let end = range.start
+    for (const character of node.text.slice(0, index + 1).replace(/\s+/g, '')) {
+      end = source.text.indexOf(character, end) + 1
+      if (end === 0 || end > range.end) return undefined
+    }
+    return { start: offset + Math.max(end - 1, range.start), end: offset + end }
   }
 
   /**

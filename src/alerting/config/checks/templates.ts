@@ -15,6 +15,7 @@ import { harmlessReason, TemplateError } from '../../../platform/template/templa
 import type { ConfigFile } from '../schema/config-schema.ts'
 import { faultyName, templateHint } from '../template-hints.ts'
 import type { CheckedConfig } from './config-check.ts'
+import { checkHtmlOptions } from './html-options.ts'
 
 /**
  * Matches errors that the sample data may have caused, and not the template. For example, humanizeDuration fails for an
@@ -35,6 +36,7 @@ export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Fi
   // The templates that were rendered without an error. They are not rendered again when another receiver has the same
   // template.
   const valid = new Set<string>()
+  const reasons: string[] = []
   for (const node of context.templates) {
     if (valid.has(node.text)) continue
     await nextIteration()
@@ -47,12 +49,14 @@ export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Fi
     const { status, error } = failure
     if (status === 'resolved' && entryWith(node, decoded, context)?.sendResolved === false) continue
     const reason = withoutPlace(error)
+    reasons.push(reason)
     yield {
       range: rangeIn(node, error.message, context),
       message: `this template fails${status === 'resolved' ? ' when all alerts are resolved' : ''}: ${reason}`,
       hint: templateHint(reason, config.templateSet, checked.unmatchedPatterns),
     }
   }
+  yield* checkHtmlOptions(checked, reasons)
 }
 
 /** Finds a URL whose template fails. Its findings are hints, and do not quote the URL. */

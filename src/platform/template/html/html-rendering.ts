@@ -8,11 +8,8 @@ import type { Pipeline, Print, Statement, Text, Tree } from '../syntax/tree.ts'
 import type { DocumentPosition, TextStep } from './document-position.ts'
 import type { Escaper } from './escapers/escaper.ts'
 import { compileUnescaped, escapingFunction, withExplicitEscaping } from './escapers/explicit-escaping.ts'
-import { HtmlMistake } from './scan-html.ts'
-import type { ScanState } from './scan-state.ts'
-
-/** How many characters of a text an error message shows. */
-const excerptLength = 40
+import { HtmlWalk } from './html-walk.ts'
+import { type Mistake, mistakeInText, type Opening, unfinished } from './mistake.ts'
 
 /** The steps that it takes to leave a position that is not cached, besides one for each scanned character. */
 const uncachedWork = 20
@@ -20,7 +17,7 @@ const uncachedWork = 20
 export class HtmlRendering extends Rendering {
   #position: DocumentPosition
   /** Where the latest tag or comment began. */
-  #opening: { readonly tree: Tree; readonly text: Text; readonly index: number } | undefined
+  #opening: Opening | undefined
 
   constructor(tree: Tree, environment: Environment, start: DocumentPosition) {
     super(tree, environment)
@@ -42,13 +39,13 @@ export class HtmlRendering extends Rendering {
       const start = run.#position
       const jump = branch(run, dot)
       const hasOpened = start.isInText && !run.#position.isInText
-      if (hasOpened && run.#foresee(alternative, start)?.isInText) run.#failAtOpening('a branch or loop')
+      if (hasOpened && run.#wouldEndInText(alternative, start)) run.#failAtOpening('a branch or loop')
       return jump
     }
   }
 
   override writeText(text: Text): void {
-    const { output, next, lastOpening } = this.#scan(text, this.#position)
+    const { output, next, lastOpening } = this.#scan(text)
     if (lastOpening !== undefined && !next.isInText) this.#opening = { tree: this.tree, text, index: lastOpening }
     this.#position = next
     this.write(output)
@@ -70,53 +67,30 @@ export class HtmlRendering extends Rendering {
   }
 
   #failAtOpening(subject: string): never {
-    if (this.#opening !== undefined) {
-      this.tree = this.#opening.tree
-      this.site = partOf(this.#opening.text, this.#opening.index, 0)
-    }
-    throw new Error(`${subject} ends inside ${unfinishedPart(this.#position.state)}`)
+    // Only a text can leave the space between tags, and `writeText` then sets the opening.
+    return this.#fail(unfinished(subject, this.#opening as Opening, this.#position.state))
   }
 
-  #scan(text: Text, position: DocumentPosition): TextStep {
-    if (!position.isCached) this.spend(uncachedWork + text.text.length)
-    try {
-      return position.afterText(text)
-    } catch (error) {
-      if (error instanceof HtmlMistake) this.site = partOf(text, error.index, excerptLength / 2)
-      throw error
-    }
-  }
-
-  /**
-   * Returns where statements would lead, by the first branch of each block. Undefined if they jump or recurse.
-   * @param callers the templates whose inclusion has led to the statements
-   */
-  #foresee(
-    statements: readonly Statement[],
-    start: DocumentPosition,
-    callers: readonly Tree[] = [],
-  ): DocumentPosition | undefined {
-    this.spend(statements.length)
-    let position: DocumentPosition | undefined = start
-    for (const statement of statements) {
-      if (statement.kind === 'text') position = this.#scan(statement, position).next
-      else if ('body' in statement) position = this.#foresee(statement.body, position, callers)
-      else if (statement.kind === 'include') position = this.#foreseeIncluded(statement.name, position, callers)
-      else if (statement.kind !== 'print') position = undefined
-      else if (statement.pipeline.targets.length === 0) position = position.afterValue().next
-      if (position === undefined) break
-    }
-    return position
-  }
-
-  #foreseeIncluded(name: string, start: DocumentPosition, callers: readonly Tree[]): DocumentPosition | undefined {
-    const { tree } = this
-    const included = this.lookup(name)
-    if (included === undefined || callers.includes(included)) return undefined
-    this.tree = included // A mistake in its text is reported there.
-    const end = this.#foresee(included.body, start, [...callers, included])
+  #fail({ tree, site, reason }: Mistake): never {
     this.tree = tree
-    return end
+    this.site = site
+    throw new Error(reason)
+  }
+
+  #scan(text: Text): TextStep {
+    if (!this.#position.isCached) this.spend(uncachedWork + text.text.length)
+    try {
+      return this.#position.afterText(text)
+    } catch (error) {
+      return this.#fail(mistakeInText(error, this.tree, text))
+    }
+  }
+
+  /** Whether statements would end between tags, by the first branch of each block. */
+  #wouldEndInText(statements: readonly Statement[], position: DocumentPosition): boolean {
+    const onMistake = (mistake: Mistake): never => this.#fail(mistake)
+    const walk = new HtmlWalk({ lookup: this.lookup, budget: this, checksAll: false, onMistake })
+    return walk.follow(statements, this.tree, { position })?.position.isInText === true
   }
 
   /** An escaper costs as much as the call of a function. */
@@ -131,20 +105,4 @@ export class HtmlRendering extends Rendering {
     }
     return text
   }
-}
-
-/** Returns a site at an index of a text. Its excerpt begins up to `lead` characters earlier. */
-function partOf({ text, offset }: Text, index: number, lead: number): Text {
-  const start = Math.max(0, index - lead)
-  const shown = text.slice(start, start + excerptLength).replace(/\s+/g, ' ')
-  return { kind: 'text', offset: offset + index, text: shown.toWellFormed() }
-}
-
-function unfinishedPart({ mode, element, quote }: ScanState): string {
-  if (quote) return `an attribute of this tag; close it with ${quote}`
-  if (mode === 'comment') return 'this comment; close it with -->'
-  const isInContent = quote === undefined && /^(?:text only|css|js)/.test(mode)
-  if (!isInContent) return 'this tag; close it with >'
-  if (mode.startsWith('js ')) return 'a string, regular expression or comment of this script'
-  return `this element; close it with </${element}>`
 }

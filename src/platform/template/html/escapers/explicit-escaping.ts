@@ -53,24 +53,30 @@ export function compileUnescaped(
   }
 }
 
-/**
- * Returns the value and the escapers of a pipeline that calls one of the functions. Throws an Error if it must not.
- * @param listed the result of the pipeline from `compileUnescaped`
- */
-export function withExplicitEscaping(
-  { stages }: Pipeline,
-  listed: Value,
-  state: ScanState,
-): readonly [Value, readonly Escaper[]] {
-  const stage = stages.find(escapingFunction) as Stage
-  const name = escapingFunction(stage) as Name
-  if (stage !== stages.at(-1)) {
+/** Throws an Error if a pipeline calls one of the functions where it must not. */
+export function checkExplicitEscaping({ stages }: Pipeline, state: ScanState): void {
+  const stage = stages.find(escapingFunction)
+  const name = stage && escapingFunction(stage)
+  if (name !== undefined && stage !== stages.at(-1)) {
     throw new Error(`${name} must come last in a pipeline; to pass its result on, write (${name} .Value)`)
   }
   if (name === 'html' && state.mode === 'plain' && state.quote === '') {
     throw new Error("html needs quotes around the attribute's value")
   }
+}
 
+/**
+ * Returns the value and the escapers of a pipeline that calls one of the functions. Throws an Error if it must not.
+ * @param listed the result of the pipeline from `compileUnescaped`
+ */
+export function withExplicitEscaping(
+  pipeline: Pipeline,
+  listed: Value,
+  state: ScanState,
+): readonly [Value, readonly Escaper[]] {
+  checkExplicitEscaping(pipeline, state)
+  const { stages } = pipeline
+  const name = escapingFunction(stages.at(-1) as Stage) as Name
   const automatic = escapersFor(state)
   const { escaper } = functions[name]
   const { items } = listed as Slice

@@ -64,7 +64,7 @@ const members = {
   timeout: timeoutMember,
   payload: member(
     withTemplates(masked(optional(anyValue))),
-    'Replaces the standard payload. Any YAML value; its strings and keys are templates.',
+    'Replaces the standard payload. Any YAML value; its strings and keys are templates. Each rendered string is read as YAML, so `Disk full: db1` becomes a mapping. To keep it a string, pass it through `toJson`, or use `body`.',
   ),
   method: member(
     choice(['POST', 'PUT', 'PATCH', 'GET'] as const, { what: 'method of a webhook' }),

@@ -138,6 +138,7 @@ test.each([
   ['webhook', hook, 413, '', /max_alerts or max_body_size$/],
   ['discord', '{webhook_url: "http://h.example"}', 413, '', /shorten the templates/],
   ['webhook', hook, 415, '', /set content_type/],
+  ['webhook', hook, 400, '{"error":"message or title is too large after replacing template"}', /max_body_size to 4000/],
   ['webhook', hook, 400, 'no_text', /use slack_configs/],
   ['webhook', hook, 400, 'The plain HTTP request was sent to HTTPS port', /begin url with https/],
   ['webhook', robot('dingtalk'), 200, '{"errcode":310000,"errmsg":"sign not match"}', /310000.*signing_secret/],

@@ -70,6 +70,8 @@ function failureInBody(response: HttpResponse, isTemporary: boolean): SendResult
 export function adviseOnWebhook({ status, body }: HttpResponse, config: WebhookConfig): string | undefined {
   if (/sign not match|sign match fail/.test(body))
     return "set signing_scheme to dingtalk or feishu, and signing_secret or signing_secret_file to the robot's secret; check the clock, too"
+  // By default, ntfy allows 4,096 bytes for the message that its template makes of the body.
+  if (body.includes('too large after replacing template')) return 'set max_body_size to 4000 or less'
   const robotError = conditionsOf(config) === undefined ? findRobotError(body) : undefined
   if (robotError) return robotError.advice
   if (status !== 400 || config.body != null || config.payload != null) return undefined

@@ -221,7 +221,7 @@ const matchers: readonly Row[] = [
   [
     'a matcher that only the classic grammar accepts',
     `${base}  routes: [{matchers: [a==b]}]\n`,
-    '4:24: the matcher a==b will be rejected by a later version. Write a="=b".',
+    '4:24: the matcher a==b will be rejected by a later version. Did you mean a="b"? As written, this means a="=b".',
   ],
 ]
 
@@ -488,6 +488,43 @@ describe('mistakes that would show only at night', () => {
     ['match_re: {namespace: shop-*}', 'namespace=~"shop-.*"'],
   ])('a wildcard of the shell in %s', async (route, meant) => {
     expect(await hintsOf(`${base}  routes: [{${route}}]`)).toContainEqual(expect.stringContaining(`write ${meant}.`))
+  })
+
+  test.each([
+    ['team==db', 'Did you mean team="db"? As written, this means team="=db".'],
+    ['team===db', 'Did you mean team="db"?'],
+    ['team!==db', 'Did you mean team!="db"?'],
+    ['team=!db', 'Did you mean team!="db"?'],
+    ['team!=~db.*', 'Did you mean team!~"db.*"?'],
+    ['{env="a==b", team==db}', 'Did you mean env="a==b", team="db"?'],
+    ['team==db && env==prod', 'Did you mean team="db", env="prod"?'],
+    ['team=db or team=web', 'Did you mean team=~"db|web"?'],
+    ['team=db || env=prod', 'use a separate route or rule'],
+    ['code>=500', 'cannot compare numbers'],
+    ['query=a==b', 'Write query="a==b".'],
+  ])('the operator in %s', async (matcher, hint) => {
+    expect(await hintsOf(`${base}  routes: [{matchers: ['${matcher}']}]`)).toContainEqual(expect.stringContaining(hint))
+  })
+
+  test.each([
+    '  routes: [{match: {severity: critical|warning}}]',
+    'inhibit_rules: [{source_match: {severity: critical|warning}, target_matchers: [a=b], equal: [c]}]',
+    'inhibit_rules: [{target_match: {severity: critical|warning}, source_matchers: [a=b], equal: [c]}]',
+  ])('a pattern in %s', async (lines) => {
+    const hint = expect.stringMatching(/^hint: .* write severity=~"critical\|warning"\. .* under matchers/)
+    expect(await hintsOf(base + lines)).toContainEqual(hint)
+  })
+
+  test.each(['{{ range .Alerts }}a', '{{ if .A }}{{ if .B }}a{{ else }}b{{ else }}c{{ end }}'])(
+    'a missing end in %s',
+    async (text) => {
+      expect(await hintsOf(inSlack(`'${text}'`))).toEqual([expect.stringContaining('An {{ end }} is probably missing')])
+    },
+  )
+
+  test('a missing end before the next define', async () => {
+    await scratch.write('end.tmpl', '{{ define "a" }}{{ if .A }}a{{ end }}\n{{ define "b" }}b{{ end }}')
+    await expect(hintsOf(`${base}templates: [end.tmpl]`)).rejects.toThrow(/end.tmpl:2:.*An \{\{ end \}\} is probably/s)
   })
 
   test.each(['shop-.*', '[a-z_-]*', 'a[_*]', '[[:alpha:]_*]', 'a-\\\\*', '\\\\Qa-*\\\\E', '(a-)*', 'ab*'])(

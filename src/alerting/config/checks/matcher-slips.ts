@@ -7,10 +7,11 @@ import type { CheckedConfig } from './config-check.ts'
 
 /** Its findings are hints, because a label can have such a value. */
 export function* checkMatcherSlips({ context }: CheckedConfig): Generator<Finding> {
-  for (const { range, parsed } of context.matchers) {
+  for (const { range, parsed, isMapping } of context.matchers) {
+    const where = isMapping ? ' That syntax belongs in a list under matchers, source_matchers or target_matchers.' : ''
     for (const matcher of parsed) {
       const slip = findSlip(matcher)
-      if (slip !== undefined) yield { range, ...slip }
+      if (slip !== undefined) yield { range, message: slip.message, hint: slip.hint + where }
     }
   }
 }
@@ -27,6 +28,12 @@ function findSlip(matcher: Matcher): Omit<Finding, 'range'> | undefined {
     return {
       message: `in the matcher ${matcher}, a curly quote is part of the label name`,
       hint: 'Remove the curly quotes, or use straight ones.',
+    }
+  }
+  if (/[<>]$/.test(name)) {
+    return {
+      message: `in the matcher ${matcher}, ${name.at(-1)} is part of the label name`,
+      hint: 'Matchers cannot compare numbers. Use a pattern, such as code=~"5..".',
     }
   }
   if (type.endsWith('~')) return findShellWildcard(matcher)

@@ -68,6 +68,45 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
       '2:18: this file is a template that was not rendered. Check the file that Helm, Ansible or another program generates from it instead.',
     ],
   ],
+  'a typo beside a template that lists the values of labels': [
+    ...[
+      `'{{ with .GroupLabels }}{{ .Values | join " " }}{{ end }}'`,
+      `'It''s {{ .Values | join " " }}'`,
+      `"\\"{{ .Values | join \\" \\" }}"`,
+      `&title '{{ .Values | join " " }}'`,
+      `|\n      {{ .Values | join " " }}`,
+    ].map(
+      (title): Row => [
+        title,
+        slack(`chanel: a\n    title: ${title}`),
+        expect.stringMatching(/^6:5: .*Did you mean "channel"/),
+      ],
+    ),
+  ],
+  'advice that must fit the mistake': [
+    [
+      'a backslash in double quotes',
+      root('routes: [{match_re: {code: "5\\d+"}}]'),
+      expect.stringContaining(String.raw`write each backslash twice, as in "\\d+"`),
+    ],
+    [
+      'Content-Type among the headers',
+      webhook('{url: "http://h", http_config: {http_headers: {content-type: {values: [text/plain]}}}}'),
+      expect.stringContaining('set content_type next to url'),
+    ],
+    ...[
+      ['team == "db"', 'team="db"'],
+      ['team<>db', 'team!="db"'],
+      ['team~="db.*"', 'team=~"db.*"'],
+      ['team="db" || team="web"', 'team=~"db|web"'],
+    ].map(
+      ([typed = '', meant]): Row => [
+        typed,
+        root(`routes: [{matchers: ['${typed}']}]`),
+        expect.stringContaining(`Did you mean ${meant}?`),
+      ],
+    ),
+  ],
   'files that are not a configuration': [
     [
       'a Secret',

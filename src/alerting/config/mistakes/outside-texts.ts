@@ -45,7 +45,7 @@ function hideQuoted(line: string, open: string): { readonly line: string; readon
   for (let i = 0; i < line.length; i++) {
     const character = line.charAt(i)
     if (quote !== '') {
-      if (quote === '"' && character === '\\') {
+      if (quote === '"' ? character === '\\' : line.startsWith("''", i)) {
         i++
         shown += '  '
         continue
@@ -54,7 +54,7 @@ function hideQuoted(line: string, open: string): { readonly line: string; readon
       shown += ' '
     } else if (character === '#' && /(?:^|\s)$/.test(line.slice(0, i))) {
       return { line: shown.padEnd(line.length), quote }
-    } else if (/["']/.test(character) && /(?:^|[:\-[{,?]) *$/.test(line.slice(0, i))) {
+    } else if (/["']/.test(character) && /(?:^|[:\-[{,?]) *(?:[!&]\S+ +)*$/.test(line.slice(0, i))) {
       quote = character
       shown += ' '
     } else shown += character

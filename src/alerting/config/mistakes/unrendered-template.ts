@@ -16,7 +16,8 @@ const engines: readonly Engine[] = [
   {
     name: 'a Helm template',
     hint: 'Check the output of helm template instead.',
-    pattern: /\{\{-?[^}]*?(?<![\w)\]])\.(?:Values|Release|Chart|Capabilities|Files)\b|\{\{-? *(?:include|tpl|toYaml)\b/,
+    // `{{ .Values | join " " }}` is a template for notifications, which lists the values of labels.
+    pattern: /\{\{-?[^}]*?(?<![\w)\]])\.(?:Values|Release|Chart|Capabilities|Files)\.|\{\{-? *(?:include|tpl|toYaml)\b/,
   },
   {
     name: 'a Jinja template',

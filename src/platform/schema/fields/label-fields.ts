@@ -1,6 +1,7 @@
 // Fields for label names and matchers.
 
-import { compareMatchers, formatMatchers, Matcher } from '../../../model/matchers/matcher.ts'
+import { withoutForeignOperators } from '../../../model/matchers/foreign-operators.ts'
+import { compareMatchers, formatMatchers, Matcher, type MatchType } from '../../../model/matchers/matcher.ts'
 import { isValidLabelName, type MatcherWarning, parseMatchers } from '../../../model/matchers/matcher-parser.ts'
 import { tryMatcher } from '../../../model/matchers/matcher-sets.ts'
 import type { Regexp } from '../../../model/matchers/regexp.ts'
@@ -26,21 +27,48 @@ function checkClassicName(name: string): { message: string; hint: string } | und
   }
 }
 
-/** The field for `match`, `source_match` and `target_match`: label names, and the values that the labels must have. */
-export const matchMap: Field<ReadonlyMap<string, string>> = mapOf(
-  {
-    ...text,
+/** Makes a field add the matchers that its mapping stands for to `context.matchers`. */
+function withRecordedMatchers<T extends ReadonlyMap<string, string | Regexp | undefined>>(
+  type: MatchType,
+  field: Field<T>,
+): Field<T> {
+  return {
+    ...field,
     decode(node, context) {
-      if (node.kind !== 'sequence') return text.decode(node, context)
-      context.diagnostics.report(
-        node,
-        'a label cannot have several values',
-        'Use matchers: [severity=~"critical|warning"].',
-      )
-      return ''
+      const entries = field.decode(node, context)
+      context.matchers.push({
+        range: node.range,
+        isMapping: true,
+        // Only check-config reads these, so a reload does not compile the expressions twice.
+        get parsed() {
+          return [...entries].flatMap(
+            ([name, value = '']) => tryMatcher(type, name, typeof value === 'string' ? value : value.source) ?? [],
+          )
+        },
+      })
+      return entries
     },
-  },
-  { key: checkClassicName },
+  }
+}
+
+/** The field for `match`, `source_match` and `target_match`: label names, and the values that the labels must have. */
+export const matchMap: Field<ReadonlyMap<string, string>> = withRecordedMatchers(
+  '=',
+  mapOf(
+    {
+      ...text,
+      decode(node, context) {
+        if (node.kind !== 'sequence') return text.decode(node, context)
+        context.diagnostics.report(
+          node,
+          'a label cannot have several values',
+          'Use matchers: [severity=~"critical|warning"].',
+        )
+        return ''
+      },
+    },
+    { key: checkClassicName },
+  ),
 )
 
 /**
@@ -48,7 +76,7 @@ export const matchMap: Field<ReadonlyMap<string, string>> = mapOf(
  * missing expression.
  */
 export const matchRegexpMap: Field<ReadonlyMap<string, Regexp | undefined>> = (() => {
-  const field = mapOf(regexp, { key: checkClassicName })
+  const field = withRecordedMatchers('=~', mapOf(regexp, { key: checkClassicName }))
   return {
     ...field,
     decode(node: ContentNode, context: DecodeContext) {
@@ -64,13 +92,6 @@ export const matchRegexpMap: Field<ReadonlyMap<string, Regexp | undefined>> = ((
           'Add it, or remove the label.',
         )
       }
-      context.matchers.push({
-        range: node.range,
-        // Only check-config reads these, so a reload does not compile the expressions twice.
-        get parsed() {
-          return [...entries].flatMap(([name, value]) => tryMatcher('=~', name, value?.source ?? '') ?? [])
-        },
-      })
       return entries
     },
     encode: (entries: ReadonlyMap<string, Regexp | undefined>) => ({
@@ -119,12 +140,25 @@ function describeWarning(
 ): { message: string; hint: string } {
   const future =
     kind === 'incompatible' ? 'will be rejected by a later version' : 'will have a different meaning in a later version'
+  const message = `the matcher ${source} ${future}`
+  const corrected = withoutForeignOperators(source)
+  if (corrected) return { message, hint: `Did you mean ${corrected.join(', ')}? As written, this means ${suggestion}.` }
   const meant = separated(source)
-  const hint =
-    meant.length > parsed.length
-      ? `A comma separates matchers: write ${meant.join(', ')}. Without it, this means ${suggestion}.`
-      : `Write ${suggestion}.`
-  return { message: `the matcher ${source} ${future}`, hint }
+  if (meant.length <= parsed.length) return { message, hint: `Write ${suggestion}.` }
+  // In `team=db || env=prod`, a comma would require both.
+  const hint = meant.some(({ value }) => /(?:\|\||\sor)$/i.test(value))
+    ? `Matchers have no "or", so use a separate route or rule for each alternative. As written, this means ${suggestion}.`
+    : `A comma separates matchers: write ${meant.join(', ')}. Without it, this means ${suggestion}.`
+  return { message, hint }
+}
+
+function hintForInvalid(source: string, error: string): string {
+  if (error.startsWith('error parsing regexp'))
+    return 'Use .* to match any text. Patterns use RE2 syntax, which does not support lookaround or backreferences.'
+  const corrected = withoutForeignOperators(source)
+  return corrected
+    ? `Did you mean ${corrected.join(', ')}?`
+    : 'Use a label, an operator (=, !=, =~, !~) and a value, such as severity="critical".'
 }
 
 /** Returns the matchers that a person would see in a text. */
@@ -156,13 +190,8 @@ const matcherList: Field<readonly Matcher[]> = {
       if (finding !== undefined) context.diagnostics.warn(node, finding.message, finding.hint)
       return parsed
     } catch (error) {
-      context.diagnostics.report(
-        node,
-        `${(error as Error).message}`,
-        /^error parsing regexp/.test((error as Error).message)
-          ? 'Use .* to match any text. Patterns use RE2 syntax, which does not support lookaround or backreferences.'
-          : 'Use a label, an operator (=, !=, =~, !~) and a value, such as severity="critical".',
-      )
+      const { message } = error as Error
+      context.diagnostics.report(node, message, hintForInvalid(source, message))
       return []
     }
   },

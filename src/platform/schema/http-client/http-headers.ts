@@ -42,7 +42,10 @@ export const httpHeaders = mapOf(header, {
     reservedLower.has(name.toLowerCase())
       ? {
           message: `the header ${name} cannot be set here`,
-          hint: 'Use authorization or basic_auth for credentials. The other reserved headers are set automatically.',
+          hint:
+            name.toLowerCase() === 'content-type'
+              ? 'For a webhook, set content_type next to url. Other integrations set this header themselves.'
+              : 'Use authorization or basic_auth for credentials. The other reserved headers are set automatically.',
         }
       : undefined,
 })

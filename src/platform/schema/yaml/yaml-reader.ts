@@ -240,6 +240,7 @@ function withoutSource(message: string): string {
 }
 
 const syntaxHints: Partial<Record<YAMLError['code'], string>> = {
+  BAD_DQ_ESCAPE: String.raw`Inside double quotes, write each backslash twice, as in "\\d+".`,
   BAD_INDENT: 'Check the indentation of this line and the one before it.',
   BAD_SCALAR_START: 'Put the value in quotes.',
   BLOCK_IN_FLOW: 'Close the bracket or brace first.',

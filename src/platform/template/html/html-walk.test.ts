@@ -15,6 +15,8 @@ test.each([
   ['<td {{ if .A }}class="a{{ end }} id="b">', [/inside an attribute/]],
   ['<td id="{{ if .A }}a"{{ end }}">', [/inside an attribute/]],
   ['{{ if .A }}<a "{{ else }}<b "{{ end }}', [/unexpected "/, /unexpected "/]],
+  ['</p {{ if .A }}<b>{{ else }}<i>{{ end }}<p>', [/unexpected </]],
+  ['{{ range .A }}</p {{ if .B }}<b>{{ end }}{{ end }}', [/unexpected </]],
   ['{{ with .A }}<b{{ end }}{{ with .B }}<title>{{ end }}', [/this tag/, /this element/]],
   ['{{ if .A }}{{ .B | html | toUpper }}{{ end }}', [/html must come last/]],
   ['{{ if .A }}<script>/[{{ .B }}]/</script>{{ end }}', [/a value cannot be inside/]],

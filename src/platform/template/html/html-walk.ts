@@ -47,6 +47,7 @@ export class HtmlWalk {
   readonly #options: WalkOptions
   /** The templates whose inclusion has led to the current statements. */
   readonly #callers = new Set<Tree>()
+  #mistakeCount = 0
 
   constructor(options: WalkOptions) {
     this.#options = options
@@ -100,9 +101,17 @@ export class HtmlWalk {
   }
 
   #block({ body, otherwise }: Block, tree: Tree, start: Progress): Progress | undefined {
-    const first = this.follow(body, tree, start)
-    const second = this.#options.checksAll ? this.follow(otherwise, tree, start) : undefined
-    if (first === undefined || second === undefined || depthOf(first) === depthOf(second)) return first ?? second
+    if (!this.#options.checksAll) return this.follow(body, tree, start)
+    const earlier = this.#mistakeCount
+    const ends: Progress[] = []
+    for (const branch of [body, otherwise]) {
+      const end = this.follow(branch, tree, start)
+      // In `</p {{ if … }}<b>{{ else }}<i>{{ end }}`, the other branch would report the same missing > again.
+      if (this.#mistakeCount > earlier && !start.position.isInText) return undefined
+      if (end !== undefined) ends.push(end)
+    }
+    const [first, second] = ends
+    if (first === undefined || second === undefined || depthOf(first) === depthOf(second)) return first
     const [outer, { opening, position }] = depthOf(first) < depthOf(second) ? [first, second] : [second, first]
     if (opening !== undefined) this.#report(unfinished('a branch or loop', opening, position.state))
     // Inside a tag, either branch may have the typo. After the wrong one, all that follows would look wrong too.
@@ -110,6 +119,7 @@ export class HtmlWalk {
   }
 
   #report(mistake: Mistake): undefined {
+    this.#mistakeCount++
     this.#options.onMistake(mistake)
     return undefined
   }

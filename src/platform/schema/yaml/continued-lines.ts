@@ -1,7 +1,7 @@
 // Go's yaml.v2 ignores indentation inside brackets and quotes, but the yaml package requires continued lines to be
 // indented there. This module indents such lines, and maps offsets back to the original text.
 
-import type { YAMLError } from 'yaml'
+import { type YAMLError, YAMLParseError } from 'yaml'
 import type { Chunked } from '../../event-loop/chunked.ts'
 
 /**
@@ -20,6 +20,20 @@ export interface IndentedText {
 /** Returns a text as it is, with no lines indented. */
 export function withoutIndentation(text: string): IndentedText {
   return { text, originalOffset: (offset) => offset }
+}
+
+/**
+ * The yaml package cuts a quoted text before a line that is not indented. It reports a missing quote, unless the cut
+ * follows an escaped one, as in `"Disk \"db\"`. This error is for that case.
+ */
+export class CutAfterEscapedQuote extends YAMLParseError {
+  /** @param end the offset after the token */
+  static in(token: string, end: number): CutAfterEscapedQuote | undefined {
+    const quote = token.charAt(0)
+    if (token.at(-1) !== quote || (quote !== '"' && quote !== "'") || closingQuote(token, 1, quote) !== undefined)
+      return
+    return new CutAfterEscapedQuote([end, end + 1], 'MISSING_CHAR', `Missing closing ${quote}quote`)
+  }
 }
 
 /**
@@ -91,14 +105,19 @@ function startOfLine(text: string, offset: number): readonly number[] {
 
 /** Returns the offsets of all lines of a quoted string except the first one. */
 function linesUpToQuote(text: string, from: number, quote: string): readonly number[] {
-  const quotesAndEscapes = text.slice(from).matchAll(quote === '"' ? /\\.|"/gs : /''|'/g)
-  const closing = quotesAndEscapes.find(([found]) => found === quote)
-  if (closing === undefined) return []
-  const end = from + closing.index
+  const end = closingQuote(text, from, quote)
+  if (end === undefined) return []
   const starts: number[] = []
   for (let i = text.indexOf('\n', from); i >= 0 && i < end; i = text.indexOf('\n', i + 1))
     starts.push(...startOfLine(text, i + 1))
   return starts
+}
+
+/** Returns the offset of the next quote that is not escaped. */
+function closingQuote(text: string, from: number, quote: string): number | undefined {
+  const quoteOrEscape = quote === '"' ? /\\.|"/gs : /''|'/g
+  quoteOrEscape.lastIndex = from
+  return text.matchAll(quoteOrEscape).find(([found]) => found === quote)?.index
 }
 
 /** Returns the length of the previous line that is not blank, which is always more than the required indentation. */

@@ -17,7 +17,7 @@ import { withLineFeeds } from '../../../formats/line-feeds.ts'
 import { type Chunked, runSync } from '../../event-loop/chunked.ts'
 import type { Finding } from '../diagnostics.ts'
 import { blockScalarText } from './block-scalar.ts'
-import { type IndentedText, indentContinuedLines, withoutIndentation } from './continued-lines.ts'
+import { CutAfterEscapedQuote, type IndentedText, indentContinuedLines, withoutIndentation } from './continued-lines.ts'
 import { findForbiddenTab } from './tab-indentation.ts'
 import type { AliasNode, MappingNode, Range, ScalarNode, SequenceNode, YamlNode } from './yaml-node.ts'
 
@@ -55,22 +55,28 @@ export function* readYamlChunked(written: string, convertValue?: ConvertValue, o
   const control = controlCharacter(text)
   if (control !== undefined) return refuse([control])
   const document = yield* compose(text)
-  const indented = document.errors.length === 0 ? withoutIndentation(text) : yield* indentContinuedLines(text, compose)
-  if (indented === undefined) return refuse(syntaxProblems(document.errors, text))
+  const repaired = document.errors.length === 0 ? undefined : yield* indentContinuedLines(text, compose)
+  // Earlier releases load a text whose only flaw is a missing quote after an escaped one.
+  const errors = document.errors.filter((error) => !(error instanceof CutAfterEscapedQuote))
+  if (repaired === undefined && errors.length > 0) return refuse(syntaxProblems(errors, text))
+  const indented = repaired ?? withoutIndentation(text)
   const composed = indented.text === text ? document : yield* compose(indented.text)
   yield 'long'
   return convert(composed, { ...indented, originalOffset: (at) => offset + indented.originalOffset(at) }, convertValue)
 }
 
 function* compose(text: string): Chunked<Document.Parsed> {
-  const document = yield* parseFirstDocument(text)
-  const errors = document.errors.filter(({ message }) => !ignoredErrors.test(message))
-  document.errors.splice(0, document.errors.length, ...errors)
+  const cuts: CutAfterEscapedQuote[] = []
+  const document = yield* parseFirstDocument(text, (cut) => cuts.push(cut))
+  document.errors = document.errors.filter(({ message }) => !ignoredErrors.test(message))
+  // The errors after a cut may only follow from it.
+  const [cut] = cuts
+  if (cut) document.errors.splice(document.errors.filter(({ pos }) => pos[0] < cut.pos[0]).length, 0, cut)
   return document
 }
 
 /** Parses the first document of a text, and does not read the rest. */
-function* parseFirstDocument(text: string): Chunked<Document.Parsed> {
+function* parseFirstDocument(text: string, onCut: (cut: CutAfterEscapedQuote) => void): Chunked<Document.Parsed> {
   const parser = new Parser()
   // With the failsafe schema, all scalars remain strings. The fields resolve their types later.
   const composer = new Composer({
@@ -83,6 +89,8 @@ function* parseFirstDocument(text: string): Chunked<Document.Parsed> {
   })
   for (const lexeme of new Lexer().lex(text)) {
     for (const token of parser.next(lexeme)) for (const document of composer.next(token)) return document
+    const cut = CutAfterEscapedQuote.in(lexeme, parser.offset)
+    if (cut) onCut(cut)
     yield 'short'
   }
   for (const token of parser.end()) {

@@ -73,8 +73,10 @@ export function templateHint(message: string, templates: TemplateSet, unmatched:
     const isFromRules = ['$labels', '$value', '$externalLabels', '$externalURL'].includes(variable)
     return isFromRules ? fromRules : `Set it first: {{ ${variable} := … }}.`
   }
-  if (/unexpected EOF|unexpected <define>|expected end;/.test(message))
+  if (/unexpected EOF|unexpected <define>/.test(message))
     return 'An {{ end }} is probably missing before this place. Each if, range, with and define needs its own.'
+  if (message.includes('expected end;'))
+    return 'A plain {{ else }} must be the last branch. If this one belongs to an outer block, add an {{ end }} before it.'
   if (message.includes('index out of range'))
     return 'First check that the item exists: {{ if .Alerts.Firing }}…{{ end }}.'
   const [, field = '', type = ''] = /can't evaluate field (\w+) in type template\.(\w+)/.exec(message) ?? []

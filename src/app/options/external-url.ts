@@ -37,8 +37,9 @@ export function resolveExternalURL({ external, port, hostname }: ExternalURLInpu
   const suffix = isUsable(`localhost${writtenPort}`) ? writtenPort : ownPort
   const hasName = isUsable(hostname() + suffix)
   const host = (hasName ? hostname() : 'localhost') + suffix
-  const cause = external === '' ? `This machine's name "${hostname()}"` : `The host "${url.host}" in --web.external-url`
-  const warning = `${cause} cannot be used in a link, so links lead to ${host}. Set --web.external-url to the address at which people reach Tocsin`
+  const cause =
+    external === '' ? `The machine's name "${hostname()}" is no valid host` : '--web.external-url has no valid host'
+  const warning = `${cause}, so links lead to ${host}. Set --web.external-url to the address at which people reach Tocsin`
   return { url: withHost(host), warnings: external === '' && hasName ? [] : [warning] }
 }
 

@@ -20,25 +20,24 @@ const meanings: Readonly<Record<string, MatchType>> = {
 /** Captures the signs after a label name. The first alternative skips quoted text. */
 const operator = /"(?:[^"\\]|\\.)*"|(?<=(?:^|[\s{,&|])\w+ ?)([=!~<>]+)/g
 
+/** Captures an "or" outside quotes. */
+const disjunction = /"(?:[^"\\]|\\.)*"|(\|\||\sor\s)/gi
+
 /**
  * Returns the matchers that were probably meant: `team="db"` for `team==db`, and `team=~"db|web"` for
- * `team=db || team=web`. Returns undefined if the text has no such operator.
+ * `team=db || team=web` or `team=db or web`. Returns undefined if the text has no such operator.
  */
 export function withoutForeignOperators(source: string): readonly Matcher[] | undefined {
   const text = source.replace(operator, (found, signs = '') => meanings[signs] ?? found)
-  const alternatives = text.split(/\|\||\sor\s/i)
+  const [first = '', ...others] = text.replace(disjunction, (found, or) => (or ? '\0' : found)).split('\0')
   try {
-    const [first, ...others] = alternatives.map(readTypedMatchers)
-    const all = [first ?? [], ...others].flat()
-    const name = all[0]?.name ?? ''
-    if (others.length > 0 && all.length === alternatives.length && all.every((each) => isValueOf(name, each)))
-      return [matcherForValues('=', name, new Set(all.map(({ value }) => value)))]
-    return text === source || others.length > 0 ? undefined : first
+    const matchers = readTypedMatchers(first)
+    if (others.length === 0) return text === source ? undefined : matchers
+    const name = matchers[0]?.name ?? ''
+    const all = [matchers, ...others.map((each) => readTypedMatchers(/[=~]/.test(each) ? each : `${name}=${each}`))]
+    const isList = all.every(([one, more]) => one?.name === name && one.type === '=' && more === undefined)
+    return isList ? [matcherForValues('=', name, new Set(all.flat().map(({ value }) => value)))] : undefined
   } catch {
     return undefined
   }
-}
-
-function isValueOf(label: string, { name, type }: Matcher): boolean {
-  return name === label && type === '='
 }

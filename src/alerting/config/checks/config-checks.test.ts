@@ -499,6 +499,7 @@ describe('mistakes that would show only at night', () => {
     ['{env="a==b", team==db}', 'Did you mean env="a==b", team="db"?'],
     ['team==db && env==prod', 'Did you mean team="db", env="prod"?'],
     ['team=db or team=web', 'Did you mean team=~"db|web"?'],
+    ['team=db or web', 'Did you mean team=~"db|web"?'],
     ['team=db || env=prod', 'use a separate route or rule'],
     ['code>=500', 'cannot compare numbers'],
     ['query=a==b', 'Write query="a==b".'],
@@ -515,12 +516,17 @@ describe('mistakes that would show only at night', () => {
     expect(await hintsOf(base + lines)).toContainEqual(hint)
   })
 
-  test.each(['{{ range .Alerts }}a', '{{ if .A }}{{ if .B }}a{{ else }}b{{ else }}c{{ end }}'])(
-    'a missing end in %s',
-    async (text) => {
-      expect(await hintsOf(inSlack(`'${text}'`))).toEqual([expect.stringContaining('An {{ end }} is probably missing')])
-    },
-  )
+  test('alternatives get one piece of advice', async () => {
+    const hints = await hintsOf(`${base}  routes: [{matchers: ['team=db || team=web']}]`)
+    expect(hints).toEqual([expect.stringContaining('Did you mean team=~"db|web"?')])
+  })
+
+  test.each([
+    ['{{ range .Alerts }}a', 'An {{ end }} is probably missing'],
+    ['{{ if .A }}{{ if .B }}a{{ else }}b{{ else }}c{{ end }}', 'add an {{ end }} before it'],
+  ])('a missing end in %s', async (text, hint) => {
+    expect(await hintsOf(inSlack(`'${text}'`))).toEqual([expect.stringContaining(hint)])
+  })
 
   test('a missing end before the next define', async () => {
     await scratch.write('end.tmpl', '{{ define "a" }}{{ if .A }}a{{ end }}\n{{ define "b" }}b{{ end }}')

@@ -37,7 +37,8 @@ function findSlip(matcher: Matcher): Omit<Finding, 'range'> | undefined {
     }
   }
   if (type.endsWith('~')) return findShellWildcard(matcher)
-  if (!/[*|]/.test(value)) return undefined
+  // `a || b` is no pattern, and has a warning of its own.
+  if (!/[*|]/.test(value) || /\s\|\|/.test(value)) return undefined
   // In a shell, `*` alone stands for any text.
   const pattern = value.includes('.*') ? value : quoteRegexp(value).replaceAll('\\*', '.*').replaceAll('\\|', '|')
   const meant = tryMatcher(type === '=' ? '=~' : '!~', name, pattern)

@@ -100,7 +100,7 @@ function countAddresses(text: string): number | undefined {
 
 function recipientsProblem(text: string): Problem | undefined {
   if (countAddresses(text)) return undefined
-  const withCommas = [/\s*[;\n]\s*/, /[;\s]+/].map((separator) => text.split(separator).filter(Boolean).join(', '))
+  const withCommas = [/[\s,]*[;\n]\s*/, /[;\s]+/].map((separator) => text.split(separator).filter(Boolean).join(', '))
   const mended = withCommas.find(countAddresses)
   return {
     message: 'every email fails, because this is not a list of addresses',

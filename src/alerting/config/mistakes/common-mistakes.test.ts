@@ -90,12 +90,18 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
       expect.stringContaining(String.raw`write each backslash twice, as in "\\d+"`),
     ],
     [
+      'matchers in braces without quotes',
+      root('routes: [{matchers: [{team="db", env="prod"}]}]'),
+      expect.stringContaining(`Write '{team="db", env="prod"}'.`),
+    ],
+    [
       'Content-Type among the headers',
       webhook('{url: "http://h", http_config: {http_headers: {content-type: {values: [text/plain]}}}}'),
       expect.stringContaining('set content_type next to url'),
     ],
     ...[
       ['team == "db"', 'team="db"'],
+      ['team="db" && env="prod"', 'team="db", env="prod"'],
       ['team<>db', 'team!="db"'],
       ['team~="db.*"', 'team=~"db.*"'],
       ['team="db" || team="web"', 'team=~"db|web"'],

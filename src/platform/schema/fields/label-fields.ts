@@ -126,8 +126,11 @@ function findSingleQuotes(source: string, parsed: readonly Matcher[]): { message
  * Returns the matcher that the author of a mapping such as `severity: critical` wants, or an example if the mapping has
  * another form.
  */
-function matcherOfMapping({ entries: [first] }: MappingNode): string {
-  const { key, value } = first ?? {}
+function matcherOfMapping({ entries }: MappingNode): string {
+  // YAML reads `{team="db", env="prod"}` without quotes as two keys.
+  const keys = entries.map(({ key }) => (key.kind === 'scalar' ? key.text : ''))
+  if (/[=~]/.test(keys[0] ?? '')) return `'{${keys.join(', ')}}'`
+  const { key, value } = entries[0] ?? {}
   return key?.kind === 'scalar' && value?.kind === 'scalar'
     ? `${key.text}=${JSON.stringify(value.text)}`
     : 'severity="critical"'
@@ -155,8 +158,8 @@ function describeWarning(
 function hintForInvalid(source: string, error: string): string {
   if (error.startsWith('error parsing regexp'))
     return 'Use .* to match any text. Patterns use RE2 syntax, which does not support lookaround or backreferences.'
-  const corrected = withoutForeignOperators(source)
-  return corrected
+  const corrected = withoutForeignOperators(source) ?? (/&&|\sand\s/i.test(source) ? separated(source) : [])
+  return corrected.length > 0
     ? `Did you mean ${corrected.join(', ')}?`
     : 'Use a label, an operator (=, !=, =~, !~) and a value, such as severity="critical".'
 }

@@ -160,10 +160,13 @@ test('saving a schedule keeps what a colleague has changed in other fields', asy
   const { page } = opened
   await page.getByLabel('Comment').fill('Longer now')
   await page.getByLabel('Duration').fill('5h')
+  await page.getByLabel('Start time').fill('23:00')
   const exclusion = { name: 'severity', value: 'critical', isRegex: false, isEqual: false }
   const theirs = { matchers: [...(schedule?.matchers ?? []), exclusion], exceptions: ['2099-01-10'] }
-  await fixture.router.post(schedulesPath, { ...schedule, ...theirs })
+  await fixture.router.post(schedulesPath, { ...schedule, ...theirs, cron: '0 22 * * SAT,SUN' })
   await page.getByRole('button', { name: 'severity!="critical"', exact: true }).waitFor()
   await page.getByRole('button', { name: 'Save schedule' }).click()
-  await expect.poll(() => scheduleBy('shared')).toMatchObject({ ...theirs, comment: 'Longer now', duration: '5h' })
+  await expect
+    .poll(() => scheduleBy('shared'))
+    .toMatchObject({ ...theirs, comment: 'Longer now', duration: '5h', cron: '0 23 * * SAT,SUN' })
 })

@@ -11,24 +11,20 @@ import classes from './schedule-form.module.css'
 type TextName = 'duration' | 'timeZone' | 'start' | 'until' | 'exceptions'
 
 /** The content of the fields. */
-export type RecurrenceDraft = Readonly<Record<TextName, string>> & { readonly rule: RuleChoice }
+export type RecurrenceDraft = Readonly<Record<TextName, string>> & RuleChoice
 
 /** Returns the content of the fields for a recurrence. */
 export function recurrenceDraftOf(recurrence: WireRecurrence): RecurrenceDraft {
   const { duration, timeZone = 'UTC', start = '', until = '', exceptions = [] } = recurrence
-  return { rule: choiceOf(recurrence), duration, timeZone, start, until, exceptions: exceptions.join(', ') }
+  return { ...choiceOf(recurrence), duration, timeZone, start, until, exceptions: exceptions.join(', ') }
 }
 
 /** Returns undefined while the rule is incomplete. The server checks the rest. */
-export function recurrenceOf({ rule: choice, exceptions, ...texts }: RecurrenceDraft): WireRecurrence | undefined {
-  const rule = ruleOf(choice)
-  return (
-    rule && {
-      ...rule,
-      ...texts,
-      exceptions: exceptions.split(/\s*[,，]\s*|\s+(?=\d{4}-|$)/).filter((text) => text !== ''),
-    }
-  )
+export function recurrenceOf(draft: RecurrenceDraft): WireRecurrence | undefined {
+  const { duration, timeZone, start, until } = draft
+  const exceptions = draft.exceptions.split(/\s*[,，]\s*|\s+(?=\d{4}-|$)/).filter((text) => text !== '')
+  const rule = ruleOf(draft)
+  return rule && { ...rule, duration, timeZone, start, until, exceptions }
 }
 
 interface RecurrenceFieldsProps {
@@ -48,7 +44,7 @@ export function RecurrenceFields({ draft, onChange }: RecurrenceFieldsProps) {
   const [isOpen, setOpen] = useState(hasDates)
   return (
     <>
-      <RuleField choice={draft.rule} onChange={(rule) => onChange({ rule })} />
+      <RuleField choice={draft} onChange={onChange} />
       <div className={classes.pair}>
         <TextField label={t`Duration`} placeholder="2h30m" {...bind('duration')} />
         <TextField label={t`Time zone`} placeholder="UTC" {...bind('timeZone')} />

@@ -10,20 +10,19 @@ import classes from './schedule-form.module.css'
 
 interface RuleFieldProps {
   readonly choice: RuleChoice
-  readonly onChange: (choice: RuleChoice) => void
+  readonly onChange: (change: Partial<RuleChoice>) => void
 }
 
 export function RuleField({ choice, onChange }: RuleFieldProps) {
   const { kind, days } = choice
-  const change = (fields: Partial<RuleChoice>): void => onChange({ ...choice, ...fields })
   const toggle = (day: string): void =>
-    change({ days: days.includes(day) ? days.filter((other) => other !== day) : [...days, day] })
+    onChange({ days: days.includes(day) ? days.filter((other) => other !== day) : [...days, day] })
   return (
     <>
       <ChoiceGroup
         label={t`Recurrence`}
         value={kind}
-        onChange={(kind) => change({ kind })}
+        onChange={(kind) => onChange({ kind })}
         choices={[
           { value: 'weekly', text: t`Days of the week` },
           { value: 'cron', text: 'Cron' },
@@ -32,12 +31,12 @@ export function RuleField({ choice, onChange }: RuleFieldProps) {
       />
       {kind === 'cron' && (
         <div>
-          <TextField label={t`Cron rule`} value={choice.cron} onChange={(cron) => change({ cron })} />
+          <TextField label={t`Cron rule`} value={choice.cron} onChange={(cron) => onChange({ cron })} />
           <p className={form.note}>{t`Minute, hour, day, month and weekday`}</p>
         </div>
       )}
       {kind === 'rrule' && (
-        <TextField label={t`Rule (RFC 5545)`} value={choice.rrule} onChange={(rrule) => change({ rrule })} />
+        <TextField label={t`Rule (RFC 5545)`} value={choice.rrule} onChange={(rrule) => onChange({ rrule })} />
       )}
       {kind === 'weekly' && (
         <>
@@ -52,7 +51,7 @@ export function RuleField({ choice, onChange }: RuleFieldProps) {
             </div>
           </FieldGroup>
           <div className={classes.pair}>
-            <TextField label={t`Start time`} type="time" value={choice.time} onChange={(time) => change({ time })} />
+            <TextField label={t`Start time`} type="time" value={choice.time} onChange={(time) => onChange({ time })} />
           </div>
         </>
       )}

@@ -7,6 +7,7 @@ import { nextIteration } from '../../../platform/event-loop/next-iteration.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import { Budget } from '../../../platform/template/budget.ts'
 import { defaultTemplates } from '../../../platform/template/defaults/default-templates.ts'
+import { DocumentPosition } from '../../../platform/template/html/document-position.ts'
 import { findHtmlMistakes } from '../../../platform/template/html/html-walk.ts'
 import type { Mistake } from '../../../platform/template/html/mistake.ts'
 import { excerpt, placeOf } from '../../../platform/template/syntax/excerpt.ts'
@@ -14,6 +15,9 @@ import { TemplateError } from '../../../platform/template/template-error.ts'
 import { sectionOf } from '../schema/receiver-schema.ts'
 import { templateHint } from '../template-hints.ts'
 import type { CheckedConfig } from './config-check.ts'
+
+/** By main file. Its parts share its templates, and hundreds of them would each scan the default email again. */
+const starts = new WeakMap<object, DocumentPosition>()
 
 /**
  * Reports a mistake in a template file only at the first option that uses it.
@@ -53,9 +57,12 @@ function* htmlOptions({ decoded }: CheckedConfig): Generator<{ entry: EntryConfi
   }
 }
 
-function mistakesIn(text: string, { config, isBounded }: CheckedConfig): readonly Mistake[] {
+function mistakesIn(text: string, { config, complete, isBounded }: CheckedConfig): readonly Mistake[] {
+  const start = starts.get(complete) ?? new DocumentPosition()
+  starts.set(complete, start)
+  const budget = isBounded ? Budget.forMainThread() : Budget.forData(0)
   try {
-    return findHtmlMistakes(config.templateSet.parseText(text), isBounded ? Budget.forMainThread() : Budget.forData(0))
+    return findHtmlMistakes(config.templateSet.parseText(text), budget, start)
   } catch (error) {
     // checkTemplates reports a syntax error.
     if (error instanceof TemplateError) return []

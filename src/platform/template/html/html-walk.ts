@@ -29,12 +29,17 @@ const charactersPerStep = 10
 /**
  * Returns the mistakes in all branches of an HTML template, and of those that it includes. If the budget is exceeded,
  * returns those that it has found so far.
+ * @param start the start of a document. Walks that share it scan each text only once
  */
-export function findHtmlMistakes({ tree, lookup }: ParsedText, budget: Budget): readonly Mistake[] {
+export function findHtmlMistakes(
+  { tree, lookup }: ParsedText,
+  budget: Budget,
+  start = new DocumentPosition(),
+): readonly Mistake[] {
   const mistakes: Mistake[] = []
   const walk = new HtmlWalk({ lookup, budget, checksAll: true, onMistake: (mistake) => mistakes.push(mistake) })
   try {
-    const end = walk.follow(tree.body, tree, { position: new DocumentPosition() })
+    const end = walk.follow(tree.body, tree, { position: start })
     if (end?.opening !== undefined) mistakes.push(unfinished('the HTML', end.opening, end.position.state))
   } catch (error) {
     // V8 throws a RangeError if the stack is full.

@@ -60,7 +60,9 @@ test.each([
   await page.getByRole('listitem').first().waitFor()
   const seen = new Set<string>()
   const showNextPage = async (): Promise<number> => {
-    for (const text of await page.getByRole('listitem').allInnerTexts()) seen.add(text.split('\n')[0] ?? '')
+    // A locator finds the lines first and reads them later. If the page turns in between, their text has no breaks.
+    const texts = await page.evaluate(() => [...document.querySelectorAll('li')].map(({ innerText }) => innerText))
+    for (const text of texts) seen.add(text.split('\n')[0] ?? '')
     expect(await page.getByRole('listitem').first().innerText()).toContain('DiskFull')
     const overflow = await page.evaluate(() => {
       const last = [...document.querySelectorAll('li')].at(-1)?.getBoundingClientRect()

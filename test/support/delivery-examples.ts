@@ -166,6 +166,7 @@ export function setUpLoops(
   loops.replaceIntegrations(new Map([['team', [scene.integration]]]))
   const statuses = new DeliveryStatuses({
     ...scene,
+    alerts: new Map(),
     queue: { digestsOf: () => [] },
     dueAtOf: ({ envelope }) => envelope.dueAt,
     isBeingSent: () => false,

@@ -71,6 +71,7 @@ export class DeliveryChain {
     this.#queue = new QueuedNotices({ records, retention, onChange: (notice) => this.#outbox.changed(notice) })
     const dueAtOf = (digest: QueuedNotice): Instant => this.#outbox.dueAtOf(digest)
     this.statuses = new DeliveryStatuses({
+      alerts,
       clock,
       notificationLog,
       queue: this.#queue,

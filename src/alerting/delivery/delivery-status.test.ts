@@ -61,7 +61,13 @@ async function statusesIn({ log, queued, sendsResolved = true }: Scene): Promise
   await notificationLog.importEntries(log)
   if (queued) await queue.add([{ envelope, alert: db1, source: { groupKey, ...queued } }])
   const digests = { queue, dueAtOf: () => envelope.dueAt, isBeingSent: () => false }
-  return new DeliveryStatuses({ clock, notificationLog, ...digests, sendsResolved: () => sendsResolved })
+  return new DeliveryStatuses({
+    alerts: new Map(),
+    clock,
+    notificationLog,
+    ...digests,
+    sendsResolved: () => sendsResolved,
+  })
 }
 
 async function expectStatus(_: string, scene: Scene, expected: DeliveryStatus): Promise<void> {

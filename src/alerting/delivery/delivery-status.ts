@@ -3,6 +3,7 @@
 // sent.
 
 import type { AlertStatus } from '../../model/alert.ts'
+import { isResolvedAt } from '../../model/alert.ts'
 import { type FallbackOnPath, keyOf, pathOfKey, toFallbackOf } from '../../model/delivery-path.ts'
 import type { IntegrationRef } from '../../model/integration-name.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
@@ -90,6 +91,7 @@ export function awaitsFirstAttempt(status: DeliveryStatus, since: Instant = 0): 
 }
 
 export interface DeliveryStatusesOptions extends Pick<DeliverySources, 'clock' | 'notificationLog'> {
+  readonly alerts: Pick<DeliverySources['alerts'], 'get'>
   readonly queue: Pick<QueuedNotices, 'digestsOf'>
   /** Returns the time at which a digest is tried next. */
   readonly dueAtOf: (digest: QueuedNotice) => Instant
@@ -113,8 +115,16 @@ export class DeliveryStatuses {
     return (labels) => {
       const status = deliveryStatusOf(labels)
       if (status.state === 'none' || status.alertStatus === 'resolved' || !last?.resolvedSince(labels)) return status
+      // The resolution of `DiskFull` gets a 504, and may also have been lost. Unless the alert returns, the integration
+      // still counts as having it, so that the resolution is retried.
+      if (!last.resolvedWhileSuppressed(labels) && !this.#isFiring(labels)) return status
       return status.state === 'held' ? { ...status, earlier: undefined } : { ...status, resolvedSince: true }
     }
+  }
+
+  #isFiring({ fingerprint }: LabelSet): boolean {
+    const alert = this.#options.alerts.get(fingerprint)
+    return alert !== undefined && !isResolvedAt(alert, this.#options.clock.now())
   }
 
   #inMessageOrDigest(

@@ -548,7 +548,12 @@ test('a group does not count as notified until its digest is on disk', async () 
   })
   const queue = new QueuedNotices({ ...shared, retention: day, onChange: () => {} })
   const parts = { ...shared, queue, dueAtOf: ({ envelope }: QueuedNotice) => envelope.dueAt }
-  const statuses = new DeliveryStatuses({ ...parts, sendsResolved: () => true, isBeingSent: () => false })
+  const statuses = new DeliveryStatuses({
+    ...parts,
+    alerts: new Map(),
+    sendsResolved: () => true,
+    isBeingSent: () => false,
+  })
   const limits = new RateLimits({ ...parts, statuses })
   limits.configure([{ name: 'team', rateLimit: { notifications: 0, per: hour } }])
   deliveries.replaceIntegrations(new Map([['team', [integration]]]))

@@ -133,6 +133,8 @@ receivers:
       '2:74: every email fails, because this is not a list of addresses. Separate the addresses with commas: a@x, b@x',
     ],
   ),
+  ['a line without an address', inEmail('to: "ops\\nBo <b@x>"'), expect.stringContaining('"ops" gets no email')],
+  ['recipients on several lines', inEmail('to: "a@x,\\nBo\\n<b@x>,\\nCy <c@x>\\n"')],
   ['a recipient that is only a name', inEmail('to: ops'), expect.stringContaining('Use one or more email addresses')],
   ['recipients with names, and a group', inEmail(`to: '"A; B" <a@x>, ops: b@x, c@x;'`)],
   [

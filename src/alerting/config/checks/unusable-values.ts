@@ -99,7 +99,7 @@ function countAddresses(text: string): number | undefined {
 }
 
 function recipientsProblem(text: string): Problem | undefined {
-  if (countAddresses(text)) return undefined
+  if (countAddresses(text)) return lineWithoutAddress(text)
   const withCommas = [/[\s,]*[;\n]\s*/, /[;\s]+/].map((separator) => text.split(separator).filter(Boolean).join(', '))
   const mended = withCommas.find(countAddresses)
   return {
@@ -107,6 +107,17 @@ function recipientsProblem(text: string): Problem | undefined {
     hint: mended
       ? `Separate the addresses with commas: ${mended}`
       : 'Use one or more email addresses, such as "a@example.org, Name <b@example.org>".',
+  }
+}
+
+/** The lines `ops-team` and `Bo <bo@example.org>` are joined into one name, so only Bo gets the email. */
+function lineWithoutAddress(text: string): Problem | undefined {
+  const lines = text.split('\n').flatMap((line) => line.trim() || [])
+  const line = lines.find((each, index) => !/[@:;,(]/.test(each) && /^[^<(].*</.test(lines[index + 1] ?? ''))
+  if (line === undefined) return undefined
+  return {
+    message: `"${line}" gets no email, because it has no address, and is read as part of the next line's name`,
+    hint: 'Add its address and a comma. If both lines are one name, write them on one line.',
   }
 }
 

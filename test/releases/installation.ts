@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { type ChildProcess, startProcess } from '../support/processes/child-process.ts'
 import { freePort } from '../support/processes/free-port.ts'
+import { scratchDirectory } from '../support/scratch-directory.ts'
 import { smtpPeer } from '../support/servers/smtp-peer.ts'
 import type { Checkout } from './release.ts'
 
@@ -33,10 +34,12 @@ export interface Installation extends AsyncDisposable {
   send(line: string, body?: unknown): Promise<{ readonly status: number; readonly body: unknown }>
   /** Shuts the server down, and starts it again at a time. The receivers keep running. */
   restart(at: number): Promise<void>
+  /** Starts a replica that joins the server, and stops it again. The server then waits for it at the next start. */
+  joinReplica(): Promise<void>
 }
 
 /** How each receiver responds, unless it is with 200. */
-const statuses: Readonly<Record<string, number>> = { '/refusing': 400, '/down': 503 }
+const statuses: Readonly<Record<string, number>> = { '/refusing': 400, '/down': 503, '/proxied resolved': 504 }
 
 /** In milliseconds. Version 0.6.0 waits half as long for the resend of `Interrupted`, and `use` must fit in that. */
 const interruptedLife = 60_000
@@ -60,8 +63,9 @@ export async function install(
   const received: Installation['received'][number][] = []
   const receivers = createServer(async (request, response) => {
     const { url: path = '', headers } = request
-    received.push({ path, headers, body: JSON.parse(Buffer.concat(await request.toArray()).toString() || '{}') })
-    response.writeHead(statuses[path] ?? 200, { connection: 'close' }).end()
+    const body = JSON.parse(Buffer.concat(await request.toArray()).toString() || '{}')
+    received.push({ path, headers, body })
+    response.writeHead(statuses[path] ?? statuses[`${path} ${body.status}`] ?? 200, { connection: 'close' }).end()
   })
   await new Promise<void>((resolve) => opened.use(receivers).listen(0, '127.0.0.1', resolve))
   const schema = readFileSync(join(checkout.directory, 'config/alertmanager.schema.json'), 'utf8')
@@ -75,12 +79,13 @@ export async function install(
   writeConfiguration(folder, { origin, smarthost: `127.0.0.1:${mail.port}`, ...abilities })
 
   const address = `127.0.0.1:${await freePort()}`
+  const clusterAddress = `127.0.0.1:${await freePort()}`
   const command = [
     ...checkout.program,
     '--storage.path=data',
     `--web.listen-address=${address}`,
     '--web.external-url=http://tocsin.example',
-    `--cluster.listen-address=127.0.0.1:${await freePort()}`,
+    `--cluster.listen-address=${clusterAddress}`,
     ...flags,
   ]
   let process = startProcess(command, { cwd: folder })
@@ -121,6 +126,20 @@ export async function install(
       await setTimeout(Math.max(0, at - Date.now()))
       process = startProcess(command, { cwd: folder })
       await listens()
+    },
+    async joinReplica() {
+      await using scratch = await scratchDirectory()
+      await scratch.write('alertmanager.yml', 'route: { receiver: none }\nreceivers: [{ name: none }]\n')
+      const own = [
+        `--web.listen-address=127.0.0.1:${await freePort()}`,
+        `--cluster.listen-address=127.0.0.1:${await freePort()}`,
+        `--cluster.peer=${clusterAddress}`,
+      ]
+      await using replica = startProcess([...checkout.program, ...own], { cwd: scratch.path })
+      await until('the replica has joined', async () =>
+        /^alertmanager_cluster_members 2$/m.test(String((await send('GET /metrics')).body)),
+      )
+      await replica.stop()
     },
     [Symbol.asyncDispose]: () => resources.disposeAsync(),
   }
@@ -172,6 +191,7 @@ function writeConfiguration(
         ...(hasOverrides ? [route('primary'), route('mail')] : []),
         route('patient', { group_wait: '20m' }),
         route('brisk', { group_interval: '1s' }),
+        route('proxied', { group_interval: '10s' }),
         route('muted', { receiver: 'chat', mute_time_intervals: ['always'] }),
         ...shifts.map((name) => route('rota', { receiver: name, active_time_intervals: [name], continue: true })),
       ],
@@ -180,6 +200,7 @@ function writeConfiguration(
     time_intervals: [{ name: 'always', time_intervals: [{ weekdays: ['sunday:saturday'] }] }, ...shifts.map(shift)],
     receivers: [
       ...['chat', 'refusing', 'patient', 'brisk', 'interrupted', 'fallback', ...shifts].map((name) => receiver(name)),
+      receiver('proxied'),
       receiver('down', { fallback: 'fallback', fallback_after: '1s' }),
       receiver('limited', { rate_limit: { notifications: 1, per: '24h' } }),
       { name: 'discard' },
@@ -305,6 +326,16 @@ export async function interrupt({ send, received, restart }: Installation): Prom
   ])
   await until('/interrupted is notified', async () => received.some(({ path }) => path === '/interrupted'))
   await restart(endsAt)
+}
+
+/** Resolves the notified alert `Unclear`. Its resolution gets status 504, so it may or may not have arrived. */
+export async function resolveUnclearly({ send, received }: Installation): Promise<void> {
+  const labels = { alertname: 'Unclear', team: 'proxied' }
+  const requests = () => received.filter(({ path }) => path === '/proxied').length
+  await send('POST /api/v2/alerts', [{ labels }])
+  await until('/proxied is notified', async () => requests() > 0)
+  await send('POST /api/v2/alerts', [{ labels, endsAt: new Date().toISOString() }])
+  await until('the resolution is tried', async () => requests() > 1)
 }
 
 /** Waits for a condition. Rejects after half a minute. */

@@ -7,7 +7,7 @@ import { setTimeout } from 'node:timers/promises'
 import { framesIn, logFilesAmong } from '../../src/features/history/log/log-format.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { declaredSurface } from './declared-surface.ts'
-import { type Installation, install, interrupt, use } from './installation.ts'
+import { type Installation, install, interrupt, resolveUnclearly, use } from './installation.ts'
 import { observedSurface } from './observed-surface.ts'
 import { buildRelease, type Checkout, mustRun, recordedSurface, recordings, surfaceFile, today } from './release.ts'
 import { burstSize, mailPort, readStoredState, type StateRecording, signals } from './stored-state.ts'
@@ -35,6 +35,8 @@ async function recordDataDirectory(checkout: Checkout, signal: NodeJS.Signals): 
   await using scratch = await scratchDirectory()
   await using server = await install(checkout, scratch.path, { mailPort })
   await interrupt(server)
+  await server.joinReplica()
+  await resolveUnclearly(server)
   await use(server, scratch.path)
   // A kill may lose what is written behind: see "What survives" in docs/architecture/storage-and-recovery.md.
   await setTimeout(1500)
@@ -61,6 +63,7 @@ async function recordDataDirectory(checkout: Checkout, signal: NodeJS.Signals): 
     ...(page && { history: page.entries }),
     ...(server.hasOverrides && { incidents: groupKeysAt(/^\/member-/) }),
     endedUnreported: groupKeysAt(/^\/(?:brisk|interrupted)$/),
+    maybeResolved: groupKeysAt(/^\/proxied$/),
   }
   writeFileSync(join(folder, `${signal}.json`), `${JSON.stringify(recording, undefined, 2)}\n`)
   await mustRun(['tar', '--numeric-owner', '-czf', join(folder, `${signal}.tar.gz`), '.'], scratch.path)

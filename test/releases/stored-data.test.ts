@@ -9,10 +9,11 @@ import { NotificationLog } from '../../src/alerting/notification-log/notificatio
 import { createApp } from '../../src/app/create-app.ts'
 import { parseOptions } from '../../src/app/options.ts'
 import { systemPorts } from '../../src/app/ports.ts'
+import { JoinedMarker } from '../../src/cluster/gossip/joined-marker.ts'
 import { numberOf } from '../../src/features/history/entry-ids.ts'
 import { expandRecurrence } from '../../src/features/schedules/recurrence/expand-recurrence.ts'
 import { EventBus } from '../../src/model/events/event-bus.ts'
-import { hour, minute, second } from '../../src/model/time/instant.ts'
+import { day, hour, minute, second } from '../../src/model/time/instant.ts'
 import { openSqliteStorage } from '../../src/platform/storage/sqlite/sqlite-storage.ts'
 import { ManualClock } from '../support/manual-clock.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
@@ -61,6 +62,10 @@ async function start(folder: string, clock: ManualClock) {
     expect(log.filter((line) => line.includes('Storage failed'))).toEqual([])
   }
   return { app, get, post, sentTo, log, sent, closed, [Symbol.asyncDispose]: close }
+}
+
+function openStorage({ path, clock }: { readonly path: string; readonly clock: ManualClock }) {
+  return openSqliteStorage({ clock, bus: new EventBus(), directory: join(path, 'data'), sync: 'interval' })
 }
 
 const fingerprintOf = ({ fingerprint }: { fingerprint?: string }) => fingerprint
@@ -138,6 +143,7 @@ for (const release of recordedReleases())
               : ['/chat New firing']),
             ...(JSON.stringify(recording.state.alerts).includes('"OnCall"') ? ['/on-call-b OnCall firing'] : []),
             ...(recording.endedUnreported ? ['/interrupted Interrupted resolved'] : []),
+            ...(recording.maybeResolved ? ['/proxied Unclear resolved'] : []),
           ].sort(),
         )
       })
@@ -193,13 +199,13 @@ for (const release of recordedReleases())
 
       test('has an entry that lists the alert as firing that has resolved under a silence', async () => {
         await using folder = await unpack()
-        const shared = { clock: folder.clock, bus: new EventBus() }
-        await using storage = await openSqliteStorage({
-          ...shared,
-          directory: join(folder.path, 'data'),
-          sync: 'interval',
+        await using storage = await openStorage(folder)
+        await using log = new NotificationLog({
+          clock: folder.clock,
+          bus: new EventBus(),
+          storage,
+          retention: 120 * hour,
         })
-        await using log = new NotificationLog({ ...shared, storage, retention: 120 * hour })
         expect([...log.entries()].filter(({ receiver }) => receiver === 'brisk')).toMatchObject([
           { groupKey: endedUnreported['/brisk'], firing: [expect.any(String)], resolved: [] },
         ])
@@ -240,6 +246,23 @@ for (const release of recordedReleases())
         await folder.clock.advance(hour)
         expect(server.sentTo('/interrupted')).toEqual(['/interrupted Interrupted resolved'])
         expect(server.closed['/interrupted']).toBe(endedUnreported['/interrupted'])
+      })
+
+      if (recording.maybeResolved === undefined) return
+
+      test('notifies an alert that returns after a resolution with an unclear outcome', async () => {
+        await using folder = await unpack()
+        await using server = await start(folder.path, folder.clock)
+        const endsAt = new Date(folder.clock.now() + day).toISOString()
+        await server.post({ labels: { alertname: 'Unclear', team: 'proxied' }, endsAt })
+        await folder.clock.advance(2 * hour)
+        expect(server.sentTo('/proxied')).toEqual(['/proxied Unclear firing'])
+      })
+
+      test('remembers that a replica had joined', async () => {
+        await using folder = await unpack()
+        await using storage = await openStorage(folder)
+        expect(new JoinedMarker(storage).wasSet).toBe(true)
       })
     })
   })

@@ -63,4 +63,9 @@ export interface StateRecording {
    * resent after a downtime. Absent in the recordings before 0.5.0, which have neither alert.
    */
   readonly endedUnreported?: Readonly<Record<string, string>>
+  /**
+   * The same for `Unclear`, whose resolution got status 504. Absent in the recordings before 0.12.0, whose server no
+   * replica had joined either.
+   */
+  readonly maybeResolved?: Readonly<Record<string, string>>
 }

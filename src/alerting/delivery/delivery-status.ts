@@ -2,8 +2,7 @@
 // named in one. The notification log is not enough for that, because it lists held and left-out alerts as if they were
 // sent.
 
-import type { AlertStatus } from '../../model/alert.ts'
-import { isResolvedAt } from '../../model/alert.ts'
+import { type AlertStatus, isResolvedAt } from '../../model/alert.ts'
 import { type FallbackOnPath, keyOf, pathOfKey, toFallbackOf } from '../../model/delivery-path.ts'
 import type { IntegrationRef } from '../../model/integration-name.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
@@ -116,8 +115,9 @@ export class DeliveryStatuses {
       const status = deliveryStatusOf(labels)
       if (status.state === 'none' || status.alertStatus === 'resolved' || !last?.resolvedSince(labels)) return status
       // The resolution of `DiskFull` gets a 504, and may also have been lost. Unless the alert returns, the integration
-      // still counts as having it, so that the resolution is retried.
-      if (!last.resolvedWhileSuppressed(labels) && !this.#isFiring(labels)) return status
+      // still counts as having it, so that the resolution is retried. A step counts as having it even then, because
+      // the alert may end again before it is due there.
+      if (!last.resolvedWhileSuppressed(labels) && (last.path.step || !this.#isFiring(labels))) return status
       return status.state === 'held' ? { ...status, earlier: undefined } : { ...status, resolvedSince: true }
     }
   }

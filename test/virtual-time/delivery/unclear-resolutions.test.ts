@@ -108,6 +108,79 @@ describe('nothing more is sent', () => {
   })
 })
 
+describe('an escalation step', () => {
+  const withStep = (options: object = {}) =>
+    usual({
+      route: { escalate: [{ after: '10m', receiver: 'b' }] },
+      receivers: [webhook('a'), { ...webhook('b'), ...options }, webhook('c')],
+    })
+  /** The step is paged at 10m30s, and its resolution is tried from 15m30s on. The wait begins anew at 20m30s. */
+  const stepFlap: Steps = {
+    '0s': fire('A', 'B'),
+    '14m': [receiver('/b', { answers: 502 }), end('A'), end('B')],
+    '20m': fire('A'),
+  }
+  const beforeOutage = [
+    '30s /a first notification: A B',
+    '10m30s /b first notification: A B',
+    '15m30s /a all alerts resolved: -A -B',
+    '20m30s /a first notification: A',
+  ]
+
+  test('gets the resolution of an alert that returns, and ends before it is due again', async () => {
+    await timelineOf(withStep(), { ...stepFlap, '20m29s': works('/b'), '24m': end('A') })
+      .until('1h')
+      .delivers(...beforeOutage, '25m30s /a all alerts resolved: -A', '25m30s /b all alerts resolved: -A -B')
+  })
+
+  test('gets that resolution also if it had the alert from a digest', async () => {
+    const config = usual({
+      route: { group_by: ['alertname'], escalate: [{ after: '10m', receiver: 'b' }] },
+      receivers: [webhook('a'), { ...webhook('b'), rate_limit: { notifications: 1, per: '20m' } }],
+    })
+    await timelineOf(config, {
+      '0s': fire('Other'),
+      '1m': fire('A'),
+      '24m': [receiver('/b', { answers: 502 }), end('A')],
+      '31m': fire('A'),
+      '34m': end('A'),
+      '38m': works('/b'),
+    })
+      .until('2h')
+      .delivers(
+        '30s /a first notification: Other',
+        '1m30s /a first notification: A',
+        '10m30s /b first notification: Other',
+        '20m /b first notification: TocsinDigest A',
+        '26m30s /a all alerts resolved: -A',
+        '31m30s /a first notification: A',
+        '36m30s /a all alerts resolved: -A',
+        '38m8s /b all alerts resolved: -TocsinDigest',
+        '38m8s /b all alerts resolved: -A',
+      )
+  })
+
+  test.each([
+    ['without other options', {}, '30m30s /b new alerts added: A -B'],
+    [
+      'with a rate limit',
+      { rate_limit: { notifications: 1, per: '1h' } },
+      '1h /b first notification: TocsinDigest A -B',
+    ],
+    ['with a fallback', { fallback: 'c', fallback_after: '30m' }, '30m30s /b new alerts added: A -B'],
+  ])('is paged when the alert is due again, %s', async (_, options, page) => {
+    await timelineOf(withStep(options), { ...stepFlap, '20m29s': works('/b') })
+      .until('2h')
+      .delivers(...beforeOutage, page)
+  })
+
+  test('reaches its fallback when the alert is due again, if it still fails', async () => {
+    await timelineOf(withStep({ fallback: 'c', fallback_after: '1m' }), stepFlap)
+      .until('50m')
+      .delivers(...beforeOutage, '31m30s /c first notification: A')
+  })
+})
+
 test('a readable message marks only the alert that has returned as new', async () => {
   const bodies: string[] = []
   const script: Script = {}

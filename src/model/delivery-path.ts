@@ -63,6 +63,11 @@ export function fallbackFor({ fallbacks }: Pick<DeliveryPath, 'fallbacks'>): str
   return fallbacks[0]?.failed
 }
 
+/** Whether two steps send to the same receiver under the same key. */
+export function isSameStep(one: StepOnPath, other: StepOnPath | undefined): boolean {
+  return one.id === other?.id && one.from === other.from
+}
+
 /** Whether a path passes a step, a rota or a fallback. */
 export function isIndirect({ step, rota, fallbacks }: DeliveryPath): boolean {
   return step !== undefined || rota !== undefined || fallbacks.length > 0

@@ -4,7 +4,7 @@
 // still open. An integration without `send_resolved` gets the same mark in the two cases of `markUnsent`.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
-import { idOf } from '../../model/delivery-path.ts'
+import { idOf, isSameStep } from '../../model/delivery-path.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { addressedTo, type DeliveryData, firingIn, type Notification } from '../../model/notification.ts'
 import type { Duration } from '../../model/time/instant.ts'
@@ -61,8 +61,9 @@ export function markUnsent(flushed: Notification, passed: Notification, sources:
 
 function* targetsOnAllPaths(flushed: Notification, { notificationLog, loops }: Sources): Generator<Target> {
   const { path } = flushed
+  // Two routes with equal matchers share their group key, so their steps differ only in `from`.
   const indirect = [...notificationLog.indirectDestinationsOf(path.group)].filter(
-    (each) => path.step === undefined || each.path.step?.id === path.step.id,
+    (each) => path.step === undefined || isSameStep(path.step, each.path.step),
   )
   for (const destination of new Map([flushed, ...indirect].map((each) => [idOf(each), each])).values())
     yield* loops.targetsOf(addressedTo(flushed, destination), undefined)

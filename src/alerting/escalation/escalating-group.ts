@@ -2,6 +2,7 @@
 // due, and sets the timer for the next evaluation. It reads only the current state, so an extra one does no harm.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { isSameStep } from '../../model/delivery-path.ts'
 import type { Requester } from '../../model/escalation.ts'
 import type { Notification } from '../../model/notification.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
@@ -17,7 +18,7 @@ import { GroupWaits, type WaitSources } from './group-waits.ts'
 import { isDueAt } from './progress.ts'
 import { RouteReceiver } from './route-receiver.ts'
 import { StepDelivery } from './step-delivery.ts'
-import { isSameStep, type Step, type StepRequest, stepsOf } from './steps.ts'
+import { type Step, type StepRequest, stepsOf } from './steps.ts'
 import { resumedSince, runningSince } from './wait.ts'
 
 /**

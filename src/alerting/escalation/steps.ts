@@ -1,7 +1,7 @@
 // The steps of a route. A step's id is made from its receiver, so it stays the same when a reload adds, removes or
 // delays steps with other receivers.
 
-import type { StepOnPath } from '../../model/delivery-path.ts'
+import { isSameStep } from '../../model/delivery-path.ts'
 import type { EscalationStep } from '../../model/escalation.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Generation } from '../generation/generation.ts'
@@ -42,11 +42,6 @@ export function stepsOf(
     const earlier = escalate.slice(0, index).filter((step) => step.receiver === receiver).length
     return { after, receiver, from, id: earlier === 0 ? receiver : `${receiver}#${earlier + 1}` }
   })
-}
-
-/** Whether two steps send to the same receiver under the same key. */
-export function isSameStep(one: StepOnPath, other: StepOnPath): boolean {
-  return one.id === other.id && one.from === other.from
 }
 
 /** Returns `steps`, followed by each step of `others` that is not in `steps`. */

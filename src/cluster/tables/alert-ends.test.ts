@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { replicate } from '../../../test/support/cluster/replicate-records.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { memoryStorage } from '../../../test/support/storage/memory-storage.ts'
@@ -17,28 +17,33 @@ import { AlertEnds } from './alert-ends.ts'
 
 const labels = LabelSet.fromRecord({ alertname: 'A' })
 
-/** Two instances. An alert was valid for four minutes, and `here` has extended it. Five minutes have passed. */
-async function setUp({ postedLater = 0 } = {}) {
-  const clock = new ManualClock()
-  const instance = () => {
-    const shared = { clock, scheduler: new FairScheduler(clock), bus: new EventBus(), storage: memoryStorage() }
-    const alerts = new AlertStore({ ...shared, gcInterval: hour, perAlertnameLimit: 0 })
-    const notificationLog = new NotificationLog({ ...shared, retention: hour })
-    const parts = { ...shared, alerts, notificationLog, records: new RecordStore(shared) }
-    new AlertEnds({ ...parts, hasOthers: true, groupsWithKey: () => [{ alerts: alerts.all() }] })
-    return parts
-  }
-  const here = instance()
-  const there = instance()
-  const postedAt = (at: number): Alert => ({
+function instance(clock: ManualClock) {
+  const shared = { clock, scheduler: new FairScheduler(clock), bus: new EventBus(), storage: memoryStorage() }
+  const alerts = new AlertStore({ ...shared, gcInterval: hour, perAlertnameLimit: 0 })
+  const notificationLog = new NotificationLog({ ...shared, retention: hour })
+  const parts = { ...shared, alerts, notificationLog, records: new RecordStore(shared) }
+  new AlertEnds({ ...parts, hasOthers: true, groupsWithKey: () => [{ alerts: alerts.all() }] })
+  return parts
+}
+
+function posted(at: number, validity: number): Alert {
+  return {
     labels,
     annotations: LabelSet.empty,
     generatorURL: 'http://prometheus',
     timeout: false,
-    startsAt: timestampOf(clock.now()),
+    startsAt: timestampOf(at),
     updatedAt: timestampOf(at),
-    endsAt: timestampOf(at + 4 * minute),
-  })
+    endsAt: timestampOf(at + validity),
+  }
+}
+
+/** Two instances. An alert was valid for four minutes, and `here` has extended it. Five minutes have passed. */
+async function setUp({ postedLater = 0 } = {}) {
+  const clock = new ManualClock()
+  const here = instance(clock)
+  const there = instance(clock)
+  const postedAt = (at: number): Alert => ({ ...posted(at, 4 * minute), startsAt: timestampOf(clock.now()) })
   const alert = postedAt(clock.now())
   here.alerts.replace([withEnd(postedAt(clock.now() + postedLater), clock.now() + 15 * minute)])
   await clock.advance(5 * minute)
@@ -78,4 +83,55 @@ test.each([
   const { notifiedThere, fires } = await setUp()
   notifiedThere(resolved)
   expect(fires()).toBe(expected)
+})
+
+describe('an alert that is valid for an hour, and resolves after a minute', () => {
+  /** `away` leaves while the alert fires, and returns two hours later. */
+  async function afterAbsence({ firesAgain = false } = {}) {
+    const clock = new ManualClock()
+    const away = instance(clock)
+    const running = instance(clock)
+    const outage = async () => {
+      await clock.advance(minute)
+      const alert = posted(clock.now(), hour)
+      await running.alerts.put([alert])
+      return alert
+    }
+    const resolve = async (alert: Alert) => {
+      await clock.advance(minute)
+      await running.alerts.put([{ ...posted(clock.now(), 0), startsAt: alert.startsAt }])
+    }
+    const alert = await outage()
+    running.bus.emit({ type: 'cluster changed', change: 'left', peer: 'away', address: '' })
+    await resolve(alert)
+    if (firesAgain) await resolve(await outage())
+    await clock.advance(2 * hour)
+    return {
+      old: withEnd(alert, clock.now() + 15 * minute),
+      later: posted(clock.now() - minute, hour),
+      async firesAfterReturn(copy: Alert) {
+        away.alerts.replace([copy])
+        await replicate(running.records, away.records)
+        return !isResolvedAt(away.alerts.get(labels.fingerprint)!, clock.now())
+      },
+    }
+  }
+
+  test.each([
+    ['', false],
+    [', also if it has fired and resolved once more', true],
+  ])('ends at an instance that returns after that hour%s', async (_, firesAgain) => {
+    const { old, firesAfterReturn } = await afterAbsence({ firesAgain })
+    expect(await firesAfterReturn(old)).toBe(false)
+  })
+
+  test('does not end a later outage', async () => {
+    const { later, firesAfterReturn } = await afterAbsence()
+    expect(await firesAfterReturn(later)).toBe(true)
+  })
+
+  test('does not end a later outage that is unconfirmed', async () => {
+    const { later, firesAfterReturn } = await afterAbsence()
+    expect(await firesAfterReturn(withEnd(later, later.endsAt.at + 15 * minute))).toBe(true)
+  })
 })

@@ -177,7 +177,10 @@ export class AlertEnds {
       (previous?.endsAt.at ?? 0) < endsAt.at &&
       recordedAt < now - recently
     if (recordedAt >= updatedAt.at || !(isCutShort || isUnexpected)) return
-    const expiresAt = Math.min(isCutShort ? previous.endsAt.at : Number.POSITIVE_INFINITY, now + maxAge)
+    // `DiskFull` is valid until 10:20, an instance leaves at 10:01, and the alert resolves at 10:02. If that instance
+    // returns at 10:30, it extends the alert, and still needs the record. It may also need the one that this replaces.
+    const grace = known || (previous && previous.startsAt.at <= this.#leftAt) ? maxAbsence : 0
+    const expiresAt = Math.min(isCutShort ? previous.endsAt.at + grace : Number.POSITIVE_INFINITY, now + maxAge)
     this.#writeSoon(labels.fingerprint, { at: updatedAt.at, endsAt: endsAt.at, expiresAt })
   }
 

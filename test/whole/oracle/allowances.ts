@@ -38,6 +38,7 @@ export const allowances = {
   'the last notification is forgotten': { row: 'exception 31', says: 'remembered only', isAlertmanagers: true },
   'an instance has missed an alert': { row: 'exception 32', says: 'has missed an alert', isAlertmanagers: true },
   'an instance decides alone': { row: 'exception 38', says: 'decides alone' },
+  'a restart that no one has noticed': { row: 'exception 38', says: 'restart before the others notice' },
   'the later change wins': { row: 'exception 39', says: 'only the later change' },
   'rate limit': { row: 'delay 3', says: 'rate limit' },
   'the receiver fails': { row: 'delay 4', says: 'fails' },

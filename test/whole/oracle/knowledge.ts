@@ -303,7 +303,7 @@ function learn(
 
 /** Of two facts about the same thing, the later one wins. */
 function share(connected: readonly MemberState[], now: number, remembersEnds: boolean): void {
-  for (const { facts: from, extended: extendedThere } of connected)
+  for (const { facts: from } of connected)
     for (const { facts: to, extended, copies } of connected)
       for (const [key, fact] of from) {
         const known = to.get(key)
@@ -315,12 +315,18 @@ function share(connected: readonly MemberState[], now: number, remembersEnds: bo
           (fact.until <= fact.at && (remembersEnds || fact.until > now - maxUnconfirmedTime + 60_000))
         const until = known && extended.get(known)
         if (until !== undefined && fact.until < until && !isSent) extended.set(fact, until)
-        // An unconfirmed alert is passed to a member that lacks it.
-        const there = extendedThere.get(fact) ?? 0
+        // An unconfirmed alert is passed to a member that lacks it, by whichever member has extended it longest.
+        const there = Math.max(...connected.map((member) => extensionOf(member, key, fact)))
         if (fact.until <= now && there > (extended.get(fact) ?? now)) extended.set(fact, there)
         copies.add(fact)
         to.set(key, fact)
       }
+}
+
+/** Returns until when a member has extended its own version of a fact, or 0. */
+function extensionOf({ facts, extended }: MemberState, key: string, { order }: KnownFact): number {
+  const own = facts.get(key)
+  return (own?.order === order && extended.get(own)) || 0
 }
 
 function viewOf(

@@ -60,8 +60,10 @@ function findFalsehood(message: Message, views: readonly View[], evidence: Evide
   for (const alert of [...firing, ...resolved].filter(isKnown)) {
     // A step is sent its end after its route is gone, whatever mutes the other routes of that receiver.
     const isEndOfStep = message.escalatedFrom !== undefined && resolved.includes(alert)
-    // So is a rota's earlier incident, which a route with another receiver has opened.
-    const isEndOfFormerRota = resolved.includes(alert) && changesRotas(evidence.allDuring(0, message.at))
+    // So is a rota's earlier incident, which a route with another receiver has opened, and a former member's digest.
+    const isOfFormerMember = isDigest && !isFiring && evidence.isEverOffCall(message, message.at, message.at)
+    const isEndOfFormerRota =
+      resolved.includes(alert) && (isOfFormerMember || changesRotas(evidence.allDuring(0, message.at)))
     const isLeftOut = (view: View) =>
       !(routesOf(view.setup, alert).some((route) => sendsMutedEnds(view.setup, route)) && resolved.includes(alert)) &&
       (isEndOfFormerRota ? [{ ...view.setup, routes: [] }, view.setup] : isEndOfStep ? setups : [view.setup]).every(

@@ -3,10 +3,14 @@
 
 import { maxUnconfirmedTime } from '../../../src/model/longest-waits.ts'
 import type { Message, TraceEvent } from '../trace.ts'
+import type { AllowanceName } from './allowances.ts'
 import type { Evidence } from './evidence.ts'
 import { during, type View } from './knowledge.ts'
 
 type Post = Extract<TraceEvent, { type: 'accepted' }>
+
+/** The others declare a member dead after a failed probe and four more probe intervals, which world.ts sets to 10 s. */
+const unnoticedAbsence = 50_000
 
 export function* noFalseResolution(evidence: Evidence): Generator<string> {
   const { faults, events, messages } = evidence.trace
@@ -27,10 +31,44 @@ export function* noFalseResolution(evidence: Evidence): Generator<string> {
       // Until the fault has been reported, a message may be about the end of an earlier one.
       if (!posts.some(({ at }) => at < flushedAt) || posts.some((post) => timesOut(evidence, post, posts, message)))
         continue
-      if (!evidence.allow(isNotResentInTime(evidence, posts, message) ? 'not resent after a downtime' : undefined))
+      if (!evidence.allow(whyResolved(evidence, posts, message)))
         yield `${evidence.describe(message)} is sent although the fault of ${alert} has lasted since ${evidence.time(from)}`
     }
   }
+}
+
+function whyResolved(evidence: Evidence, posts: readonly Post[], message: Message): AllowanceName | undefined {
+  if (isNotResentInTime(evidence, posts, message)) return 'not resent after a downtime'
+  return followsUnnoticedRestart(evidence, posts, message) ? 'a restart that no one has noticed' : undefined
+}
+
+/**
+ * Whether the sender had only a copy of a post that was not repeated before its end, and the member that got the post
+ * was killed and came back under its name too soon to be missed.
+ */
+function followsUnnoticedRestart({ trace: { events } }: Evidence, posts: readonly Post[], message: Message): boolean {
+  const isBackSoon = (member: number, at: number): boolean =>
+    events.some(
+      (each) => each.type === 'started' && each.member === member && at <= each.at && each.at <= at + unnoticedAbsence,
+    )
+  return posts.some(({ at, until, members }) => {
+    const isMeanwhile = (event: TraceEvent): boolean => at < event.at && event.at < until
+    const hasRestarted = (member: number): boolean =>
+      events.some(
+        (each) =>
+          each.type === 'stopped' &&
+          each.isKilled &&
+          each.member === member &&
+          isMeanwhile(each) &&
+          isBackSoon(member, each.at),
+      )
+    return (
+      until <= message.at &&
+      !members.includes(message.member) &&
+      !posts.some(isMeanwhile) &&
+      members.every(hasRestarted)
+    )
+  })
 }
 
 /** Whether a member has got a post from Prometheus, has kept running, and has got no further one before its end. */

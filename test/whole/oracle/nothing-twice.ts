@@ -75,10 +75,13 @@ function isEndAgain(evidence: Evidence, alert: string, { message, previous }: Re
   const posts = evidence.trace.events.flatMap((event) =>
     event.type === 'accepted' && event.kind === 'alert' && event.alert === alert && event.at <= message.at ? event : [],
   )
-  // The store forgets an end that no client has repeated for 15 minutes.
+  const wasMissed = (post: (typeof posts)[number] | undefined) => post?.members.length === 0 && post.until > post.at
+  // An outage that began while all members were down has its own end. And the store forgets an end that no client has
+  // repeated for 15 minutes.
   const isNew = ({ at, until }: (typeof posts)[number], index: number) =>
     at >= since &&
     (until > at ||
+      wasMissed(posts[index - 1]) ||
       (at - Math.min(posts[index - 1]?.until ?? 0, at) > endRetention &&
         at - (posts[index - 1]?.at ?? 0) > endRetention))
   return !posts.some(isNew)

@@ -178,9 +178,20 @@ export type SendResult =
       readonly after?: Duration
       /** True if the service has refused the login or the connection, and would refuse that of any other attempt. */
       readonly isClientRefused?: true
-      /** True if the service may have handled the message all the same, as when its response got lost. */
-      readonly mayHaveArrived?: true
+      /**
+       * True if the service may have handled the message all the same, as when its response got lost. `earlier` if that
+       * applies only to an earlier request of the attempt: see `afterEarlier`.
+       */
+      readonly mayHaveArrived?: true | 'earlier'
     }
+
+/**
+ * Returns the result of an attempt with two requests that both carry the message. If Slack accepts the edit to
+ * "resolved" and rejects the reply, the attempt has failed, but people already see the resolution.
+ */
+export function afterEarlier<Result extends SendResult>(earlier: SendResult | undefined, last: Result): Result {
+  return !last.sent && (earlier?.sent || earlier?.mayHaveArrived) ? { mayHaveArrived: 'earlier', ...last } : last
+}
 
 /** Ends an attempt that cannot continue, for example because of a failing template or an unreadable file. */
 export class IntegrationError extends Error {

@@ -16,6 +16,7 @@ import { Budget } from '../platform/template/budget.ts'
 import { TemplateError } from '../platform/template/template-error.ts'
 import {
   type Attempt,
+  afterEarlier,
   type IntegrationDefinition,
   IntegrationError,
   type RequestInput,
@@ -252,7 +253,7 @@ async function sendOrShorten<C extends EntryConfig, G, M>(bound: Bound<C, G, M>,
   const result = await makeAttempt(bound, { ...call, style, onStatus: (answered) => (status = answered) })
   if (result.sent || !mayBeRefusedForItsText(result, status)) return result
   const short = await makeAttempt(bound, { ...call, style: { ...style, isShort: true } })
-  if (!short.sent) return short.retry ? short : result
+  if (!short.sent) return short.retry ? afterEarlier(result, short) : afterEarlier(short, result)
   const problem = { reason: result.reason, error: `a short message has replaced one that was refused: ${result.error}` }
   return { ...short, problems: [problem, ...(short.problems ?? [])] }
 }
@@ -347,7 +348,7 @@ function transportsOf<C extends EntryConfig, G, M>(
 function mayBeRefusedForItsText({ reason, error, mayHaveArrived }: FailedAttempt, status: number): boolean {
   return (
     reason === 'clientError' &&
-    !mayHaveArrived &&
+    mayHaveArrived !== true &&
     ![402, 404, 405, 407, 408, 409, 410].includes(status) &&
     !/not[ _]found|archived|upgraded|_auth\b/i.test(error.slice(0, 200))
   )

@@ -116,3 +116,11 @@ test.each<[string, string, Response[], object]>([
 ])('%s', async (_, more, responses, expected) => {
   expect((await send(more, responses)).result).toMatchObject({ sent: false, ...expected })
 })
+
+test.each<[string, Response[], boolean]>([
+  ['its update fails', [open, 500], false],
+  ['it is updated, and its transition fails', [open, {}, transitions, 500], true],
+])('the resolution of an issue may have arrived if %s: %j, %s', async (_, responses, expected) => {
+  const { result } = await send(transitionOptions, responses, { resolved: true })
+  expect([result.sent, 'mayHaveArrived' in result]).toEqual([false, expected])
+})

@@ -5,7 +5,7 @@ import { goJson, type JsonValue } from '../../formats/go/json.ts'
 import { isJsonObject } from '../../formats/go/json-object.ts'
 import { parseResponseObject } from '../../platform/network/http-client/response-object.ts'
 import type { HttpRequest, HttpResponse } from '../../platform/network/network.ts'
-import { type Attempt, defineIntegration, type RequestInput, type SendResult } from '../contract.ts'
+import { type Attempt, afterEarlier, defineIntegration, type RequestInput, type SendResult } from '../contract.ts'
 import { classifyByStatus, explained } from '../http/classify-response.ts'
 import { sendOnce } from '../http/over-http.ts'
 import { joinUrl } from '../http/request-url.ts'
@@ -74,7 +74,8 @@ async function send(attempt: Attempt<JiraConfig>, { isFiring, search, issue }: J
     operation: found === undefined ? 'new issue' : 'issue',
   })
   if (!('value' in saved)) return saved
-  return found === undefined ? { sent: true } : applyTransition(attempt, found, isFiring)
+  if (found === undefined) return { sent: true }
+  return afterEarlier({ sent: true }, await applyTransition(attempt, found, isFiring))
 }
 
 /**

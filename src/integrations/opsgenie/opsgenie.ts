@@ -1,7 +1,7 @@
 // The Opsgenie integration: creates, updates and closes one Opsgenie alert for each group. Follows Alertmanager's
 // notify/opsgenie.
 
-import { defineIntegration, type SendResult } from '../contract.ts'
+import { afterEarlier, defineIntegration, type SendResult } from '../contract.ts'
 import { sendOnce } from '../http/over-http.ts'
 import { withTrailingSlash } from '../http/request-url.ts'
 import { inheritSecret } from '../inherit-secret.ts'
@@ -30,12 +30,12 @@ export const opsgenie = defineIntegration({
   },
   compose: opsgenieRequests,
   async send(attempt, requests) {
-    let outcome: SendResult = { sent: true }
+    let outcome: SendResult | undefined
     for (const request of requests) {
       const { result } = await sendOnce(attempt, request, { name: 'opsgenie' })
-      if (!result.sent) return result
-      if (result.problems !== undefined) outcome = result
+      if (!result.sent) return afterEarlier(outcome, result)
+      if (outcome === undefined || result.problems !== undefined) outcome = result
     }
-    return outcome
+    return outcome ?? { sent: true }
   },
 })

@@ -86,3 +86,24 @@ test.each([
     expect(rest.map(({ url }) => new URL(url).searchParams.get('priority'))).toEqual(sent ? ['0'] : [])
   },
 )
+
+test.each([
+  [200, true],
+  [400, false],
+])('if a cancellation gets %d and the message fails, the resolution may have arrived: %s', async (status, expected) => {
+  const vendor = createFakeVendor({ vendor: 'pushover', entry: '{user_key: u, token: t}' }, [
+    { status },
+    { status: 500 },
+  ])
+  const end = deliveryOf([deliveredAlert({ alertname: 'Disk' }, { endsAt: resolvedAt })])
+  const result = await vendor.send({ ...end, previous: { emergency: 1 } })
+  expect([result.sent, 'mayHaveArrived' in result]).toEqual([false, expected])
+})
+
+test('a readable resolution that is rejected after the cancellation is replaced by a short one', async () => {
+  const responses = [{}, { status: 400 }, {}, {}]
+  const vendor = createFakeVendor({ vendor: 'pushover', entry: '{user_key: u, token: t}' }, responses)
+  const end = deliveryOf([deliveredAlert({ alertname: 'Disk' }, { endsAt: resolvedAt })])
+  const result = await vendor.send({ ...end, previous: { emergency: 1 }, style: { isReadable: true, zone: undefined } })
+  expect(result).toMatchObject({ sent: true, problems: [{ error: expect.stringContaining('a short message') }] })
+})

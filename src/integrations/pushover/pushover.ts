@@ -6,7 +6,7 @@ import type { DeliveryProblem } from '../../model/notification.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import { parseResponseObject } from '../../platform/network/http-client/response-object.ts'
 import type { HttpRequest } from '../../platform/network/network.ts'
-import { type Attempt, defineIntegration, type RequestInput, type SendResult } from '../contract.ts'
+import { type Attempt, afterEarlier, defineIntegration, type RequestInput, type SendResult } from '../contract.ts'
 import { excerpt } from '../http/classify-response.ts'
 import { sendOnce } from '../http/over-http.ts'
 import { encodeQuery } from '../http/request-url.ts'
@@ -49,17 +49,16 @@ interface PushoverMessage {
 async function send(attempt: Attempt<PushoverConfig>, message: PushoverMessage): Promise<SendResult> {
   const handling = { name: 'pushover' }
   const problems: DeliveryProblem[] = []
-  if (message.cancellation !== undefined) {
-    const { result, response } = await sendOnce(attempt, message.cancellation, handling)
-    if (!result.sent) {
-      const error = `the emergency could not be cancelled: ${result.error}`
-      if (result.retry && response !== undefined) return { ...result, error }
-      // A cancellation that can never succeed must not hold back the message of the end.
-      problems.push({ reason: result.reason, error })
-    }
+  const cancelled = message.cancellation && (await sendOnce(attempt, message.cancellation, handling))
+  if (cancelled?.result.sent === false) {
+    const result = cancelled.result
+    const error = `the emergency could not be cancelled: ${result.error}`
+    if (result.retry && cancelled.response !== undefined) return { ...result, error }
+    // A cancellation that can never succeed must not hold back the message of the end.
+    problems.push({ reason: result.reason, error })
   }
   const { result, response } = await sendOnce(attempt, message.request, handling)
-  if (!result.sent) return result
+  if (!result.sent) return afterEarlier(cancelled?.result, result)
   problems.push(...(result.problems ?? []))
   // Pushover accepts a message even if the user has no active device, and says so here.
   const info = parseResponseObject(response?.body ?? '')?.info

@@ -168,6 +168,16 @@ describe('post_updates_to_thread', () => {
     expect([found.requests, found.result]).toEqual([requests, result])
   })
 
+  test.each<[string, CannedResponse[], boolean]>([
+    ['the reply fails', [posted, { status: 503 }], true],
+    ['the reply and the new message fail', [posted, refusal('thread_not_found'), refusal('is_archived')], true],
+    ['the edit fails', [{ status: 503 }], false],
+    ['the edit and the new message fail', [refusal('message_not_found'), refusal('is_archived')], false],
+  ])('if %s, with the responses %j, the message may have arrived: %s', async (_, responses, expected) => {
+    const { result } = await exchange(both, data, responses)
+    expect([result.sent, 'mayHaveArrived' in result]).toEqual([false, expected])
+  })
+
   // The reference of chat.update, and GitLab's merge request 258898, which has measured the unit.
   test('an update has at most 4,000 bytes of escaped text, and its reply has all of it', async () => {
     const { bodies } = await exchange(`${both}, message_text: "${'ü&'.repeat(1000)}"`, data, [posted, reply])

@@ -1,7 +1,7 @@
 // The Slack integration: posts a message with one attachment, through an incoming webhook or as an app. An app can also
 // update its message later, and reply to it. Follows Alertmanager's notify/slack.
 
-import { type Attempt, defineIntegration, type SendResult } from '../contract.ts'
+import { type Attempt, afterEarlier, defineIntegration, type SendResult } from '../contract.ts'
 import type { RequestOutcome } from '../http/over-http.ts'
 import { postToChannel } from '../http/post-to-channel.ts'
 import { classifySlackResponse, postedMessageOf } from './classify-response.ts'
@@ -42,14 +42,14 @@ async function continueOrPost(attempt: Attempt<SlackConfig>, message: SlackMessa
   const { config, delivery } = attempt
   const isRemembered = config.updateMessage || config.postUpdatesToThread
   const first = isRemembered ? postedMessageIn(delivery.previous, message) : undefined
-  if (first !== undefined) {
-    const result = await continueMessage(attempt, message, first)
+  const continued = first && (await continueMessage(attempt, message, first))
+  if (first && continued) {
     const lacksDestination = delivery.previous?.destination === undefined && message.channel !== ''
-    if (result.sent && lacksDestination) return { ...result, data: deliveryDataFor(first, message) }
-    if (result.sent || result.retry) return result
+    if (continued.sent && lacksDestination) return { ...continued, data: deliveryDataFor(first, message) }
+    if (continued.sent || continued.retry) return continued
   }
   const { result, response } = await send(attempt, postRequest(message))
-  if (!result.sent) return result
+  if (!result.sent) return afterEarlier(continued, result)
   const posted = isRemembered ? postedMessageOf(response) : undefined
   if (posted !== undefined) return { ...result, data: deliveryDataFor(posted, message) }
   // An earlier message is no longer the one that people look at.
@@ -63,11 +63,9 @@ async function continueMessage(
   first: PostedMessage,
 ): Promise<SendResult> {
   const { updateMessage, postUpdatesToThread } = attempt.config
-  if (updateMessage) {
-    const { result } = await send(attempt, updateRequest(message, first))
-    if (!result.sent || !postUpdatesToThread) return result
-  }
-  return (await send(attempt, postRequest(message, first))).result
+  const updated = updateMessage ? (await send(attempt, updateRequest(message, first))).result : undefined
+  if (updated && (!updated.sent || !postUpdatesToThread)) return updated
+  return afterEarlier(updated, (await send(attempt, postRequest(message, first))).result)
 }
 
 function send(attempt: Attempt<SlackConfig>, { request, channel }: SlackRequest): Promise<RequestOutcome> {

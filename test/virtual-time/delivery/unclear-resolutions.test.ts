@@ -204,6 +204,38 @@ test('a readable message marks only the alert that has returned as new', async (
   expect(bodies).toEqual([expect.stringMatching(/1 new.*NEW.*AlertA.*Still firing.*AlertB/s)])
 })
 
+test('the return is sent after Slack has accepted the edit to "resolved", but not the reply', async () => {
+  const slack = {
+    app_token: 't',
+    channel: '#a',
+    send_resolved: true,
+    update_message: true,
+    post_updates_to_thread: true,
+  }
+  const accepted = { headers: { 'content-type': 'application/json' }, body: '{"ok":true,"ts":"1","channel":"C1"}' }
+  const edits: string[] = []
+  let repliesFail = false
+  await using server = await withScriptedServices(
+    { route: { receiver: 'a', group_interval: '1m' }, receivers: [{ name: 'a', slack_configs: [slack] }] },
+    {
+      http(url, body) {
+        if (url.endsWith('chat.update')) edits.push(/RESOLVED|FIRING/.exec(body)?.[0] ?? '')
+        return repliesFail && url.endsWith('chat.postMessage') ? { status: 503 } : accepted
+      },
+    },
+  )
+  await server.fire('AlertA')
+  await server.until(30)
+  repliesFail = true
+  await server.resolve('AlertA')
+  await server.until(90)
+  await server.fire('AlertA')
+  await server.until(119.9)
+  repliesFail = false
+  await server.until(300)
+  expect(edits.slice(-2)).toEqual(['RESOLVED', 'FIRING'])
+})
+
 test('a stalled disk does not delay the attempt', async () => {
   await using scratch = await scratchDirectory()
   const clock = new ManualClock(0)

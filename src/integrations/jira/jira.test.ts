@@ -20,17 +20,17 @@ test.each([
 type Response = HttpFailure | number | object
 
 /** Sends a notification. A fake Jira answers each request with the next of `responses`. Returns the requests. */
-async function send(more: string, responses: readonly Response[], { resolved = false } = {}) {
+async function send(more: string, responses: readonly Response[], { resolved = false, headers = {} } = {}) {
   const { config, problems } = readEntry(jira, `{${required}${more === '' ? '' : `, ${more}`}}`)
   expect(problems).toEqual([])
   const requests: string[] = []
   const request = async ({ method, url, body }: HttpRequest): Promise<HttpResponse | HttpFailure> => {
     const response = responses[requests.length] ?? {}
     requests.push(`${method} ${url.replace('http://h/rest/api/2/', '')} ${String(body ?? '').trim()}`)
-    if (typeof response === 'number') return { status: response, headers: {}, body: 'no' }
-    return 'error' in response
-      ? (response as HttpFailure)
-      : { status: 200, headers: {}, body: JSON.stringify(response) }
+    if (typeof response === 'number') return { status: response, headers, body: 'no' }
+    return 'error' in response || 'status' in response
+      ? (response as HttpFailure | HttpResponse)
+      : { status: 200, headers, body: JSON.stringify(response) }
   }
   const delivery = deliveryOf([deliveredAlert({ alertname: 'A' }, resolved ? { endsAt: resolvedAt } : {})])
   const attempt = attemptWith(config, { delivery, request })
@@ -123,4 +123,49 @@ test.each<[string, Response[], boolean]>([
 ])('the resolution of an issue may have arrived if %s: %j, %s', async (_, responses, expected) => {
   const { result } = await send(transitionOptions, responses, { resolved: true })
   expect([result.sent, 'mayHaveArrived' in result]).toEqual([false, expected])
+})
+
+describe('with an expired token', () => {
+  const headers = { 'x-seraph-loginreason': 'AUTHENTICATED_FAILED' }
+  const advice = 'Jira has rejected the login: check http_config, whose token may have expired'
+
+  test('a resolution that finds no issue fails, with an unclear outcome', async () => {
+    expect((await send('', [{ issues: [] }], { resolved: true, headers })).result).toEqual({
+      sent: false,
+      retry: false,
+      reason: 'authError',
+      mayHaveArrived: true,
+      error: `search: no issue was found; ${advice}`,
+    })
+  })
+
+  test.each<[string, Response[]]>([
+    ['the search', [401]],
+    ['the creation', [{ issues: [] }, 400]],
+    ['the update', [done, 404]],
+    ['the list of transitions', [done, {}, { transitions: [] }]],
+  ])('the failure of %s names the login', async (_, responses) => {
+    const { result } = await send(transitionOptions, responses, { headers })
+    expect(result).toMatchObject({ sent: false, error: expect.stringContaining(advice) })
+  })
+
+  test.each<[string, Response[], boolean]>([
+    ['create', [{ issues: [] }], false],
+    ['resolve', [open, {}, transitions], true],
+  ])('a project that is open to visitors lets Tocsin %s an issue', async (_, responses, resolved) => {
+    expect((await send(transitionOptions, responses, { resolved, headers })).result).toEqual({ sent: true })
+  })
+})
+
+test('an issue that was closed by hand is no failure while the token works', async () => {
+  const headers = { 'x-seraph-loginreason': 'OK' }
+  expect((await send(transitionOptions, [{ issues: [] }], { resolved: true, headers })).result).toEqual({ sent: true })
+})
+
+test.each([
+  ['The requested API has been removed. Please migrate to the /rest/api/3/search/jql API.', /set api_type: cloud$/],
+  ['Gone', /the path is wrong/],
+])('the advice for a 410 that says "%s"', async (body, advice) => {
+  const { result } = await send('', [{ status: 410, headers: {}, body }])
+  expect(result).toMatchObject({ sent: false, error: expect.stringMatching(advice) })
 })

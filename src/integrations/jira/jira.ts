@@ -46,6 +46,12 @@ interface JiraMessage {
   readonly issue: Deferred<IssueFields>
 }
 
+/**
+ * The failure of a resolution whose issue a rejected login may hide. It counts as unclear, so that an alert that returns
+ * is tried again, and reaches the fallback.
+ */
+const hiddenIssue: Failure = { ...failure('no issue was found'), reason: 'authError', mayHaveArrived: true }
+
 function compose(input: RequestInput<JiraConfig>): JiraMessage {
   const payload = payloadOf(input)
   const source = { input, config: input.config, payload, render: fieldRenderer(input, payload) }
@@ -62,6 +68,7 @@ async function send(attempt: Attempt<JiraConfig>, { isFiring, search, issue }: J
     ...search,
     operation: 'search',
     parse: parseFoundIssue,
+    ifMissing: (response) => (!isFiring && isLoginRejected(response) ? hiddenIssue : undefined),
   })
   if (!('value' in response)) return response
   const found = response.value
@@ -96,12 +103,10 @@ async function applyTransition(
     url,
     operation: 'transitions',
     parse: (body) => parseTransitionId(body, name),
+    ifMissing: () => failure(`the issue ${issue.key} has no transition ${name} in its present status`),
   })
   if (!('value' in response)) return response
-  const id = response.value
-  if (id === undefined)
-    return failure(`transitions: the issue ${issue.key} has no transition ${name} in its present status`)
-  const body = { transition: { id } }
+  const body = { transition: { id: response.value ?? '' } }
   const applied = await requestJira(attempt, { method: 'POST', url, body, operation: 'transition' })
   return 'value' in applied ? { sent: true } : applied
 }
@@ -119,6 +124,8 @@ async function requestJira<T>(
     /** The name of the request in error messages. */
     readonly operation: 'search' | 'new issue' | 'issue' | 'transitions' | 'transition'
     readonly parse?: (body: string) => T | 'unreadable'
+    /** Returns the failure, if it is one, of a response in which `parse` finds nothing. */
+    readonly ifMissing?: (response: HttpResponse) => Failure | undefined
   },
 ): Promise<{ readonly value: T | undefined } | Failure> {
   const request = {
@@ -134,9 +141,9 @@ async function requestJira<T>(
     const parsed = options.parse?.(response.body)
     if (parsed === 'unreadable') return failure(explained('unexpected response body', response))
     value = parsed
-    return byStatus
+    return (parsed === undefined && options.ifMissing?.(response)) || byStatus
   }
-  const { result, response } = await sendOnce(attempt, request, { name: 'jira', classify })
+  const { result, response } = await sendOnce(attempt, request, { name: 'jira', classify, advise })
   if (result.sent) {
     // A search that has lost its query in a redirect finds any issue, which the next request must not change.
     const [loss] = result.problems ?? []
@@ -146,6 +153,22 @@ async function requestJira<T>(
   }
   const mayHaveCreated = options.operation === 'new issue' && response === undefined
   return { ...result, retry: result.retry && !mayHaveCreated, error: `${options.operation}: ${result.error}` }
+}
+
+/**
+ * Jira Cloud treats a request with an expired token as a visitor's, and says so only in this header. That alone is no
+ * failure, because visitors may write to some projects.
+ */
+function isLoginRejected({ headers }: HttpResponse): boolean {
+  return headers['x-seraph-loginreason']?.includes('AUTHENTICATED_FAILED') === true
+}
+
+function advise(response: HttpResponse): string | undefined {
+  const advice = [
+    response.status === 410 && response.body.includes('search/jql') && 'this is Jira Cloud: set api_type: cloud',
+    isLoginRejected(response) && 'Jira has rejected the login: check http_config, whose token may have expired',
+  ]
+  return advice.filter(Boolean).join('; ') || undefined
 }
 
 /**

@@ -236,6 +236,28 @@ test('the return is sent after Slack has accepted the edit to "resolved", but no
   expect(edits.slice(-2)).toEqual(['RESOLVED', 'FIRING'])
 })
 
+test('an alert that returns after the token for Jira has expired reaches the fallback', async () => {
+  const jira = { api_url: 'http://jira/rest/api/2', project: 'P', issue_type: 'Bug', send_resolved: true }
+  const script: Script = { http: (url) => (url.includes('jira') ? { body: '{}' } : undefined) }
+  await using server = await withScriptedServices(
+    {
+      route: { receiver: 'a', group_interval: '1m' },
+      receivers: [{ name: 'a', jira_configs: [jira], fallback: 'b', fallback_after: '1m' }, webhook('b')],
+    },
+    script,
+  )
+  await server.fire('AlertA')
+  await server.until(30)
+  const headers = { 'x-seraph-loginreason': 'AUTHENTICATED_FAILED' }
+  script.http = (url) =>
+    url.includes('jira') ? { headers, body: '{}', status: url.endsWith('search') ? 200 : 400 } : undefined
+  await server.resolve('AlertA')
+  await server.until(90)
+  await server.fire('AlertA')
+  await server.until(300)
+  expect(server.accepted).toEqual([expect.stringMatching(/\/b AlertA$/)])
+})
+
 test('a stalled disk does not delay the attempt', async () => {
   await using scratch = await scratchDirectory()
   const clock = new ManualClock(0)

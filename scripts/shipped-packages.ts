@@ -39,6 +39,8 @@ const adaptations: readonly Adaptation[] = [
     from: 'connectionOptions.servername = remoteHost;',
     to: "if (require('net').isIP(remoteHost) === 0) connectionOptions.servername = remoteHost.replace(/[.]$/, '');",
   },
+  // A shell script behind socat may look for Go's spelling, read no body, and still answer 200.
+  { file: 'undici/lib/dispatcher/client-h1.js', from: '}content-length: ', to: '}Content-Length: ' },
   // The bundler does not follow a `require` that is made at run time.
   {
     file: '@opentelemetry/otlp-grpc-exporter-base/dist/_virtual/_rolldown/runtime.mjs',
@@ -55,7 +57,7 @@ export function adaptPackages(): Plugin {
       let adapted = code
       for (const { file, from, to } of adaptations.filter(({ file }) => id.endsWith(`/node_modules/${file}`))) {
         if (!adapted.includes(from)) this.error(`${file} no longer has: ${from}`)
-        adapted = adapted.replace(from, to)
+        adapted = adapted.replaceAll(from, to)
       }
       return adapted === code ? undefined : { code: adapted, map: null }
     },

@@ -1,7 +1,9 @@
 // What vite.server.config.ts assumes about the packages that it bundles: see docs/HAZARDS.md.
 
+import { once } from 'node:events'
 import { globSync, readFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
+import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { serverCommand, startRouter } from '../../support/processes/alert-router.ts'
@@ -80,4 +82,24 @@ receivers: [{ name: a, webhook_configs: [{ url: '${receiver.url}', http_config: 
   await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
   await router.post('/api/v2/alerts', [{ labels: { alertname: 'A' } }])
   await expect.poll(() => receiver.requests.map(({ httpVersion }) => httpVersion)).toEqual(['2.0'])
+})
+
+test('a request has Content-Length in the spelling of Go', async () => {
+  let received = ''
+  await using receiver = createServer((socket) =>
+    socket.on('data', (data) => {
+      received += data
+      socket.end('HTTP/1.1 200 OK\r\nConnection: close\r\n\r\n')
+    }),
+  )
+  await once(receiver.listen(0, '127.0.0.1'), 'listening')
+  await using scratch = await scratchDirectory()
+  const url = `http://127.0.0.1:${(receiver.address() as AddressInfo).port}`
+  const configFile = await scratch.write(
+    'a.yml',
+    `route: { receiver: a, group_wait: 0s }\nreceivers: [{ name: a, webhook_configs: [{ url: '${url}' }] }]\n`,
+  )
+  await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
+  await router.post('/api/v2/alerts', [{ labels: { alertname: 'A' } }])
+  await expect.poll(() => received).toMatch(/\r\nContent-Length: \d+\r\n/)
 })

@@ -557,6 +557,45 @@ describe('mistakes that would show only at night', () => {
     expect(await hintsOf(text)).toEqual(Array(count).fill(hint))
   })
 
+  describe('a route to a receiver without integrations', () => {
+    const pager = "{name: pager, webhook_configs: [{url: 'http://h'}]}"
+    const withRoutes = (routes: string, { root = '', receiver = pager } = {}) => `
+route: {receiver: pager, ${root} routes: [${routes}]}
+receivers: [${receiver}, {name: 'null'}]
+time_intervals: [{name: night, time_intervals: [{${night}}]}, {name: sunday, time_intervals: [{weekdays: [sunday]}]}]`
+    const discard = (more: string) => `{matchers: [severity=info], receiver: 'null', ${more}}`
+    const atNight = 'active_time_intervals: [night]'
+    const escalate = 'escalate: [{after: 5m, receiver: pager}]'
+    const about = (hints: readonly string[]) => hints.filter((hint) => hint.includes('discards its alerts'))
+
+    test.each([
+      [atNight, 'change active_time_intervals to mute_time_intervals'],
+      ['mute_time_intervals: [night]', 'change mute_time_intervals to active_time_intervals'],
+      [`${atNight}, mute_time_intervals: [sunday]`, 'list only the times without notifications'],
+    ])('with %s gets a hint, also at a load', async (intervals, remedy) => {
+      const text = withRoutes(discard(intervals))
+      expect(about(await hintsOf(text))).toEqual([expect.stringMatching(`^hint: .*at all times.*${remedy}`)])
+      expect(about(await warningsOf(text))).toHaveLength(1)
+    })
+
+    test('gets the hint although it inherits steps, which it never reaches', async () => {
+      expect(about(await hintsOf(withRoutes(discard(atNight), { root: `${escalate},` })))).toHaveLength(1)
+    })
+
+    test.each([
+      ['has no time intervals', withRoutes(discard(''))],
+      ['continues', withRoutes(discard(`${atNight}, continue: true`))],
+      ['has children', withRoutes(discard(`${atNight}, routes: [{matchers: [team=db], receiver: pager}]`))],
+      ['is in a trial', withRoutes(discard(atNight), { receiver: '{name: pager}' })],
+      [
+        'covers the gap after a shift',
+        withRoutes(`{matchers: [severity=info], mute_time_intervals: [night], continue: true}, ${discard(atNight)}`),
+      ],
+    ])('gets no hint if it %s', async (_, text) => {
+      expect(about(await hintsOf(text))).toEqual([])
+    })
+  })
+
   test.each([
     ['23:59', 1],
     ['24:00', 0],

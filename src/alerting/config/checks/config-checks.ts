@@ -27,6 +27,7 @@ import { checkRotationOrder } from './rotation-order.ts'
 import { checkRoutes } from './routes.ts'
 import { checkIgnoredIntervals, checkLoneShifts, checkShiftGaps } from './shift-gaps.ts'
 import { checkEmptyResolved, checkMissingDots, checkTemplates, checkUrlTemplates } from './templates.ts'
+import { checkTimedDiscards } from './timed-discards.ts'
 import { checkUnusableHeaders, checkUnusableValues } from './unusable-values.ts'
 import { checkChannels, checkPlaceholders } from './values.ts'
 
@@ -55,7 +56,7 @@ export const checksOfText: readonly ConfigCheck[] = [
 const allChecks: readonly ConfigCheck[] = [...checksOfText, checkFiles, checkTemplatePatterns]
 
 /** The hints that a server logs, too, because their mistakes can hide alerts. */
-const loggedHintChecks: readonly ConfigCheck[] = [checkLabelNames, checkUrlTemplates]
+const loggedHintChecks: readonly ConfigCheck[] = [checkLabelNames, checkUrlTemplates, checkTimedDiscards]
 
 /** The findings of these are guesses, and fail no `--strict`. */
 const hintChecks: readonly ConfigCheck[] = [

@@ -120,6 +120,17 @@ describe('a new silence', () => {
     await preview(opened.page).getByText('Silences 2 of 18 firing alerts, all of them critical.').waitFor()
   })
 
+  test('skips an "and" that is typed after a finished matcher', async () => {
+    await using opened = await fixture.open('/silences/new')
+    const { page } = opened
+    const field = page.getByRole('combobox', { name: 'Matchers' })
+    for (const text of ['alertname=Disk', 'and severity=critical']) {
+      await field.pressSequentially(text)
+      await field.press('Enter')
+    }
+    await preview(page).getByText('Silences 2 of 18 firing alerts, all of them critical.').waitFor()
+  })
+
   test('reports missing fields', async () => {
     await using opened = await fixture.open('/silences/new')
     const { page } = opened

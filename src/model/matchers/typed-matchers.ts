@@ -21,6 +21,7 @@ const conjunction = String.raw`(?:and\s|&&)\s*${beforeMatcher}`
 
 const separators = new RegExp(String.raw`(?:[\s,;，·•]|[-*](?=\s)|${conjunction})*`, 'iuy')
 const head = new RegExp(String.raw`(${name})[ \t]*(${operator})[ \t]*`, 'uy')
+const leadingConjunction = new RegExp(`^${conjunction}`, 'iu')
 const quotedValue = new RegExp(quoted, 'uy')
 const furtherValue = new RegExp(` (?:or|或) (${quoted})`, 'uy')
 /** A value without quotes ends with its line, or where another matcher begins. */
@@ -102,7 +103,7 @@ function fromGoMap(text: string): readonly Pair[] | undefined {
 }
 
 function withAlertName(text: string): readonly Matcher[] {
-  if (text === '' || matchAt(head, text, 0) !== null) return readList(text, 0)
+  if (text === '' || matchAt(head, text, 0) !== null || leadingConjunction.test(text)) return readList(text, 0)
   const end = endAfter(text, 0)
   const words = unquoted(text.slice(0, end)) ?? text.slice(0, end)
   if (!/^[\p{L}\p{N}_][^=!~{}"]*$/u.test(words)) return readList(text, 0)

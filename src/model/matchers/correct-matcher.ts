@@ -9,6 +9,8 @@ import { wildcardFor, withWildcards } from './wildcards.ts'
 /** The values of each label that alerts have or had. */
 export type KnownLabels = ReadonlyMap<string, readonly string[]>
 
+type MayReplace = (typed: string, value: string) => boolean
+
 /** Only this many words are compared letter by letter, because the user is waiting. */
 const maxCandidates = 1000
 
@@ -19,23 +21,28 @@ const maxListedValues = 3
  * Returns a similar matcher: with the nearest name or value, or with `=~` for a pattern. Each value of a list is
  * corrected by itself. Returns undefined if the matcher matches what is known, or if nothing near is known, as for a
  * host that has never had an alert.
+ * @param mayReplace narrows which of the near values may take the place of a typed one
  */
-export function correctMatcher(matcher: Matcher, known: KnownLabels): Matcher | undefined {
+export function correctMatcher(
+  matcher: Matcher,
+  known: KnownLabels,
+  mayReplace: MayReplace = () => true,
+): Matcher | undefined {
   const { name, onlyValues = [] } = matcher
   const wildcard = wildcardFor(matcher, () => known.get(name) ?? [])
   if (wildcard !== undefined && (known.has(name) || nearest(name, [...known.keys()]) === undefined)) return wildcard
-  if (onlyValues.length < 2) return correctWhole(matcher, known)
+  if (onlyValues.length < 2) return correctWhole(matcher, known, mayReplace)
   const meant = onlyValues.flatMap((value) => {
-    const corrected = correctWhole(new Matcher('=', name, value), known)
+    const corrected = correctWhole(new Matcher('=', name, value), known, mayReplace)
     const values = corrected?.name === name ? corrected.onlyValues : undefined
     // A value is no misspelling of another one in the same list.
     return values?.every((each) => !onlyValues.includes(each)) ? values : [value]
   })
   const isSame = meant.join() === onlyValues.join()
-  return isSame ? correctWhole(matcher, known) : matcherForValues('=', name, new Set(meant))
+  return isSame ? correctWhole(matcher, known, mayReplace) : matcherForValues('=', name, new Set(meant))
 }
 
-function correctWhole(matcher: Matcher, known: KnownLabels): Matcher | undefined {
+function correctWhole(matcher: Matcher, known: KnownLabels, mayReplace: MayReplace): Matcher | undefined {
   const { type, name: typed, value } = matcher
   if (matcher.matches('') || known.get(typed)?.some((each) => matcher.matches(each))) return undefined
   const name = known.has(typed) ? typed : (nearest(typed, [...known.keys()]) ?? typed)
@@ -46,7 +53,7 @@ function correctWhole(matcher: Matcher, known: KnownLabels): Matcher | undefined
   // A host with an optional port, or a subnet, is complete. It only has no alerts yet.
   if (type === '=~' && (/\)\?$|\\\.\.\*/.test(value) || hasPatterns(readHostList(matcher) ?? []))) return undefined
   const pattern = (source: string) => matching(tryMatcher('=~', name, source))
-  const near = nearValues(value, values)
+  const near = nearValues(value, values).filter((each) => mayReplace(value, each))
   const whole = value.includes('|') ? `(${value})` : value
   // After a number, `.*` would make db-1 match db-12.
   const rest = /\d(?:\||$)/.test(value) ? '([^0-9].*)?' : '.*'

@@ -7,6 +7,7 @@ const vocabulary = new LabelVocabulary(() => [
   { instance: 'db-1:9100', job: 'node', namespace: 'payments', severity: 'warning' },
   { instance: 'db-2:9100', job: 'node', namespace: 'payments', severity: 'critical' },
   { instance: 'db-1:9308', job: 'kafka', namespace: 'search', severity: 'info' },
+  { alertname: 'KubeletDown', cluster: 'prod-eu', zone: 'west' },
 ])
 
 function offersFor(text: string, isChosen = false) {
@@ -23,6 +24,12 @@ test.each([
   ['severity!=critical, warning', 'severity!~"critical|warning"'],
   ['severity!=critical|warning', 'severity!~"critical|warning"'],
   ['severity!=critcal', 'severity!="critical"'],
+  ['severity!=Critical', 'severity!="critical"'],
+  ['severity!=criticall', 'severity!="critical"'],
+  ['severity!=cirtical', 'severity!="critical"'],
+  ['alertname!~KubeAPIDown|KubletDown', 'alertname!~"KubeAPIDown|KubeletDown"'],
+  ['cluster!=prod', 'cluster!~"prod.*"'],
+  ['cluster=prod-us', 'cluster="prod-eu"'],
   ['sevrity!=critical', 'severity!="critical"'],
   ['level!=critical', 'severity!="critical"'],
   ['jbo!=""', 'job!=""'],
@@ -41,6 +48,12 @@ test.each([
   'job!~.+',
   'namespace!=monitoring',
   'namespace!=kafka',
+  'alertname!=KubeAPIDown',
+  'alertname!~KubeAPIDown|Watchdog',
+  'cluster!=prod-us',
+  'cluster!=prod-eu2',
+  'zone!=test',
+  'severity!=critikal',
 ])('for %s, the form offers nothing', (typed) => {
   expect(offersFor(typed)).toEqual([])
 })

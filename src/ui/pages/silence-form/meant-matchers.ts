@@ -14,8 +14,8 @@ export function findCorrections(matchers: readonly Matcher[], vocabulary: LabelV
   const suspects = matchers.filter((matcher) => !isKnown(asInclusion(matcher), vocabulary))
   if (suspects.length === 0) return new Map()
   const known = new Map(vocabulary.names().map(({ text }) => [text, [...vocabulary.counts(text).keys()]]))
-  return guessEach(suspects, vocabulary, (wrong) => {
-    const right = correctMatcher(wrong, known)
+  return guessEach(suspects, vocabulary, (wrong, isExclusion) => {
+    const right = correctMatcher(wrong, known, isExclusion ? isObviousSlip : undefined)
     // A host that only lacks its port is not misspelled. `findHostSuggestions` has it.
     const isHost = right?.name === wrong.name && hasPatterns(readHostList(right) ?? [])
     return isHost && suggestHosts(wrong, vocabulary.counts(wrong.name)) ? undefined : right
@@ -42,6 +42,21 @@ export function asInclusion(matcher: Matcher): Matcher {
   return type.startsWith('!') && matcher.matches('') ? new Matcher(type === '!=' ? '=' : '=~', name, value) : matcher
 }
 
+/**
+ * Whether a typed value differs from a known one only in case, by one missing or extra letter, by two swapped letters,
+ * or by a missing port. An excluded value often has no alerts yet: `cluster!=prod-us` must not become `prod-eu`, which
+ * would silence the cluster that was to be spared.
+ */
+function isObviousSlip(typed: string, known: string): boolean {
+  const one = [...typed.toLowerCase()]
+  const other = [...known.toLowerCase()]
+  while (one.length > 0 && one[0] === other[0]) for (const each of [one, other]) each.shift()
+  if (one.length === 0 && /^:\d+$/.test(other.join(''))) return true
+  while (one.length > 0 && one.at(-1) === other.at(-1)) for (const each of [one, other]) each.pop()
+  const isSwap = one.length === 2 && one.toReversed().join() === other.join()
+  return (isSwap || one.length + other.length <= 1) && !/\d/.test([...one, ...other].join())
+}
+
 function isKnown({ name, onlyValues }: Matcher, vocabulary: LabelVocabulary): boolean {
   return onlyValues?.every((value) => vocabulary.counts(name).has(value)) === true
 }
@@ -50,12 +65,12 @@ function isKnown({ name, onlyValues }: Matcher, vocabulary: LabelVocabulary): bo
 function guessEach(
   matchers: readonly Matcher[],
   vocabulary: LabelVocabulary,
-  guess: (matcher: Matcher) => Matcher | undefined,
+  guess: (matcher: Matcher, isExclusion: boolean) => Matcher | undefined,
 ): Guesses {
   const guesses = new Map<Matcher, Matcher>()
   for (const matcher of new Set(matchers)) {
     const inclusion = asInclusion(matcher)
-    const guessed = guess(inclusion)
+    const guessed = guess(inclusion, inclusion !== matcher)
     if (guessed === undefined) continue
     if (inclusion === matcher) guesses.set(matcher, guessed)
     // `namespace!=kafka` spares a namespace that may have no alerts yet, and `job!=kafka` would not.

@@ -53,6 +53,13 @@ test.each<[string, string, RegExp | undefined]>([
   else expect(preview.warning).toMatch(warning)
 })
 
+test('advice on spelling does not hide that most alerts are silenced', () => {
+  const { preview } = previewFor('alertname!="Lagg"')
+  expect(previewWarning(preview, preview.sets[0])).toMatch(/^Check the spelling of .* These are all firing alerts/)
+  const broad = previewFor('{alertname!="Lag",severity!="critcal"}').preview
+  expect(previewWarning(broad, broad.sets[0]?.slice(1))).toMatch(/^Check the spelling of .* These are 70 % of all/)
+})
+
 test('without firing alerts', () => {
   expect(previewFor('a="b"', [])).toMatchObject({
     text: 'No firing alerts match.',

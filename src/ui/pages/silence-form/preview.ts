@@ -113,10 +113,14 @@ const minBroadShare = 1 / 3
 
 /** Returns a warning when the silence probably suppresses more or fewer alerts than the user intends. */
 export function previewWarning(preview: Preview, misspelled: readonly Matcher[] = []): string | undefined {
-  const { sets, matching, total, released, omitted } = preview
-  if (sets.length === 0) return undefined
+  if (preview.sets.length === 0) return undefined
   if (matchesEverything(preview)) return t`Matches every alert, including future ones. No notifications would be sent.`
-  if (misspelled.length > 0) return t`Check the spelling of ${formatList(misspelled.map(matcherText), 'conjunction')}.`
+  if (misspelled.length === 0) return scopeWarning(preview)
+  const advice = t`Check the spelling of ${formatList(misspelled.map(matcherText), 'conjunction')}.`
+  return [advice, scopeWarning(preview)].filter(Boolean).join(' ')
+}
+
+function scopeWarning({ matching, total, released, omitted }: Preview): string | undefined {
   if (released.length > 0)
     return plural(released.length, {
       one: '# alert will no longer be silenced.',

@@ -13,11 +13,11 @@ interface Circumstances {
 }
 
 export function generateSteps(circumstances: Circumstances): readonly Step[] {
-  const { dice, tempo } = circumstances
+  const { dice, tempo, setup } = circumstances
   const { always, optional } = stepMakers(circumstances)
   const makers = [...always, ...optional.filter(() => dice.oneIn(2)).flat()]
-  const steps: Step[] = []
-  let at = dice.pick(tempo.gap)
+  const steps = setup.escalate && setup.groupBy === 'team' && dice.oneIn(3) ? flapAtStep(circumstances) : []
+  let at = (steps.at(-1)?.at ?? 0) + dice.pick(tempo.gap)
   for (let bursts = dice.pick(tempo.bursts); bursts > 0; bursts--) {
     for (let count = 8 + dice.below(12); count > 0; count--) {
       steps.push(...dice.pick(makers)(at))
@@ -34,6 +34,27 @@ export function generateSteps(circumstances: Circumstances): readonly Step[] {
 
 export function inOrder(steps: readonly Step[]): readonly Step[] {
   return steps.toSorted((one, other) => one.at - other.at)
+}
+
+/**
+ * Two alerts of a group resolve while their step gives no clear answer. One returns just before the step works again,
+ * and ends before it is due there. This comes first in a scenario, because only a new group has known flush times.
+ */
+function flapAtStep({ dice, setup: { groupWait, groupInterval, escalate = [] } }: Circumstances): Step[] {
+  const start = 10
+  const firstFlush = start + groupWait
+  const endFlush = firstFlush + (Math.floor((escalate[0]?.after ?? 0) / groupInterval) + 1) * groupInterval
+  const nextFlush = endFlush + groupInterval
+  return [
+    ...['HighLatency', 'CertExpiry'].flatMap((alert): Step[] => [
+      { at: start, do: 'fire', alert },
+      { at: endFlush - 3, do: 'resolve', alert },
+    ]),
+    { at: endFlush - 2, do: 'answer', receiver: 'second', with: dice.pick(['hang', 504]) },
+    { at: nextFlush - 2, do: 'fire', alert: 'CertExpiry' },
+    { at: nextFlush - 1, do: 'answer', receiver: 'second', with: 200 },
+    { at: nextFlush + dice.pick([3, 20]), do: 'resolve', alert: 'CertExpiry' },
+  ]
 }
 
 const outageAnswers = [403, 403, 'hang', 504, 429, 429, 503, 503, 503, 504, 'hang', 'hang', 'slow', 'slow'] as const

@@ -178,6 +178,12 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     right: 'if (isIdle) void this.#write()',
     wrong: '',
   },
+  'a step forgets an alert that returns after an unclear resolution': {
+    seed: 76,
+    file: 'alerting/delivery/delivery-status.ts',
+    right: 'last.path.step || ',
+    wrong: '',
+  },
   'members do not wait for their turn': {
     seed: 105,
     file: 'cluster/gossip/gossip-turns.ts',

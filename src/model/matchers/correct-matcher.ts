@@ -53,7 +53,10 @@ function correctWhole(matcher: Matcher, known: KnownLabels, mayReplace: MayRepla
   // A host with an optional port, or a subnet, is complete. It only has no alerts yet.
   if (type === '=~' && (/\)\?$|\\\.\.\*/.test(value) || hasPatterns(readHostList(matcher) ?? []))) return undefined
   const pattern = (source: string) => matching(tryMatcher('=~', name, source))
-  const near = nearValues(value, values).filter((each) => mayReplace(value, each))
+  const similar = nearValues(value, values)
+  const near = similar.filter((each) => mayReplace(value, each))
+  // A misspelled name is corrected even if the value has to stay.
+  if (name !== typed && near.length === 0 && similar.length > 0) return tryMatcher(type, name, value)
   const whole = value.includes('|') ? `(${value})` : value
   // After a number, `.*` would make db-1 match db-12.
   const rest = /\d(?:\||$)/.test(value) ? '([^0-9].*)?' : '.*'

@@ -30,6 +30,7 @@ test.each([
   ['alertname!~KubeAPIDown|KubletDown', 'alertname!~"KubeAPIDown|KubeletDown"'],
   ['cluster!=prod', 'cluster!~"prod.*"'],
   ['cluster=prod-us', 'cluster="prod-eu"'],
+  ['clustr!=prod-us', 'cluster!="prod-us"'],
   ['sevrity!=critical', 'severity!="critical"'],
   ['level!=critical', 'severity!="critical"'],
   ['jbo!=""', 'job!=""'],

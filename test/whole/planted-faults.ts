@@ -41,7 +41,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'now - 1.5 * repeatInterval',
   },
   'a fallback stands in at half its time': {
-    seed: 89,
+    seed: 43,
     file: 'alerting/delivery/fallbacks/fallbacks.ts',
     right: 'const dueAt = since + fallback.after',
     wrong: 'const dueAt = since + fallback.after / 2',
@@ -95,7 +95,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'answerOf(undefined,',
   },
   'each alert waits for itself': {
-    seed: 74,
+    seed: 76,
     file: 'alerting/escalation/wait.ts',
     right: 'hasNewAnswer ? noWait : known',
     wrong: 'noWait',
@@ -131,13 +131,13 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'void key',
   },
   'a fallback never gets resolutions after the outage': {
-    seed: 1,
+    seed: 71,
     file: 'alerting/delivery/pending-resolutions.ts',
     right: 'if (!alerts.some(',
     wrong: 'if (true || alerts.some(',
   },
   'a fallback sends the state of the last flush': {
-    seed: 1,
+    seed: 533,
     file: 'alerting/delivery/fallbacks/fallbacks.ts',
     right: 'recheckNotification(undelivered.notification, currentState, clock.now())',
     wrong: 'undelivered.notification',

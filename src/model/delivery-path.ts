@@ -90,7 +90,7 @@ export function isOutboxKey(groupKey: string): boolean {
 export function keyOf({ group, step, rota, fallbacks }: DeliveryPath): string {
   let key = group
   if (step) key += `:{tocsin_escalated_from=${JSON.stringify(step.from)}, tocsin_step=${JSON.stringify(step.id)}}`
-  if (rota) key += `${memberKey(rota.member)}:{tocsin_rota=${goQuote(rota.name)}}`
+  if (rota) key += memberKey(rota.member) + rotaKey(rota.name)
   for (const { failed, member } of fallbacks) key += `${memberKey(member)}:{fallback_for=${goQuote(failed)}}`
   return key
 }
@@ -98,6 +98,11 @@ export function keyOf({ group, step, rota, fallbacks }: DeliveryPath): string {
 /** Returns a text that is equal for equal destinations. */
 export function idOf({ path, receiver }: Destination): string {
   return `${keyOf(path)}:${receiver}`
+}
+
+/** Returns the end of the keys of all messages from a rota to its members. */
+export function rotaKey(name: string): string {
+  return `:{tocsin_rota=${goQuote(name)}}`
 }
 
 function memberKey(member: string | undefined): string {

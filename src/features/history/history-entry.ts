@@ -122,8 +122,15 @@ export interface HistoryStatus {
   readonly size: number
 }
 
+/** Selects the entries of one receiver. */
+export interface ReceiverSelection {
+  readonly receiver?: string
+  /** Also selects what a rota of that name has sent to its members. That is slower, because it reads the group keys. */
+  readonly mayBeRota?: boolean
+}
+
 /** Selects entries. All conditions have to be met. */
-export interface HistoryQuery {
+export interface HistoryQuery extends ReceiverSelection {
   /** Matchers for the labels of an alert: at least one alert of the entry matches all of them. */
   readonly matchers?: readonly MatcherInput[]
   readonly fingerprint?: Fingerprint
@@ -131,7 +138,6 @@ export interface HistoryQuery {
   readonly text?: string
   readonly kinds?: readonly HistoryKind[]
   readonly groupKey?: string
-  readonly receiver?: string
   readonly integration?: string
   readonly from?: Instant
   readonly to?: Instant
@@ -217,11 +223,10 @@ export interface ScannedPage {
 /** An alert is flapping if it began to fire this often within an hour. */
 export const minFlaps = 3
 
-export interface HistorySummaryQuery {
+/** The receiver narrows only the notifications that are counted. */
+export interface HistorySummaryQuery extends ReceiverSelection {
   readonly from: Instant
   readonly to: Instant
-  /** Counts only the notifications of this receiver. */
-  readonly receiver?: string
   /** Counts only what concerns alerts that match all of these. */
   readonly matchers?: HistoryQuery['matchers']
 }

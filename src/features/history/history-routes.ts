@@ -78,7 +78,7 @@ const searchParameters = {
   ),
   kind: w.repeated(v.picklist(historyKinds, `kind must be one of: ${historyKinds.join(', ')}`), 'A kind of entry.'),
   group_key: w.optional(w.text, 'The key of a group.'),
-  receiver: w.optional(w.text, 'The name of a receiver.'),
+  receiver: w.optional(w.text, 'The name of a receiver. For a rota, this includes its notifications to its members.'),
   integration: w.optional(w.text, 'An integration of the receiver, such as `webhook[0]`.'),
   from: timeParameter('The start of a time range, such as `2026-01-31T12:00:00Z`.'),
   to: timeParameter('The end of the time range.'),
@@ -93,7 +93,7 @@ const searchParameters = {
 const summaryParameters = {
   from: timeParameter('The start, in RFC 3339 format. By default, a day before `to`.'),
   to: timeParameter('The end, at most 7 days later. By default, now.'),
-  receiver: w.optional(w.text, 'Counts only the notifications of this receiver.'),
+  receiver: w.optional(w.text, 'Counts only the notifications of this receiver, or of this rota to its members.'),
   filter: alertParameters.filter,
 }
 
@@ -216,6 +216,7 @@ async function search(
     return misdirectedAt(history)
   const query: HistoryQuery = {
     ...conditions,
+    mayBeRota: mayBeRota(conditions.receiver, api),
     matchers: matchers.value.map(({ type, name, value }) => ({ type, name, value })),
     ...(kind.length > 0 && { kinds: kind }),
     ...(group_key !== undefined && { groupKey: group_key }),
@@ -236,6 +237,11 @@ async function search(
       ...(history.instance && { instance: history.instance.name }),
     },
   }
+}
+
+/** A rota has no integrations. A name that the configuration lacks may be that of a removed rota. */
+function mayBeRota(receiver: string | undefined, api: ApiDeps): boolean {
+  return !api.config().receivers.some(({ name, integrations }) => name === receiver && integrations.length > 0)
 }
 
 /** An id that names no instance is from a time when this one could not be in a cluster, or from an earlier version. */
@@ -282,7 +288,7 @@ async function summarize(
   const { firstHour, ...summary } = await history.summarize({
     from,
     to,
-    ...(receiver && { receiver }),
+    ...(receiver && { receiver, mayBeRota: mayBeRota(receiver, api) }),
     matchers: matchers.value.map(({ type, name, value }) => ({ type, name, value })),
   })
   return { json: { ...summary, from: isoTime(summary.from), firstHour: isoTime(firstHour) } }

@@ -3,6 +3,7 @@
 // reads only those.
 
 import type Database from 'better-sqlite3'
+import { rotaKey } from '../../model/delivery-path.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { Matcher, matchAll } from '../../model/matchers/matcher.ts'
 import type { Duration } from '../../model/time/instant.ts'
@@ -139,6 +140,7 @@ function* fieldConditions({
   kinds,
   groupKey,
   receiver,
+  mayBeRota,
   integration,
   from,
   to,
@@ -148,10 +150,18 @@ function* fieldConditions({
   if (kinds !== undefined) yield { sql: `e.kind IN (${kinds.map(() => '?').join(', ')})`, values: kinds }
   if (groupKey !== undefined)
     yield { sql: 'e.group_key = (SELECT id FROM group_keys WHERE text = ?)', values: [groupKey] }
-  if (receiver !== undefined) yield { sql: 'e.receiver = ?', values: [receiver] }
+  if (receiver !== undefined) yield receiverCondition(receiver, mayBeRota)
   if (integration !== undefined) yield { sql: 'e.integration = ?', values: [integration] }
   if (from !== undefined) yield { sql: 'e.at >= ? AND e.until >= ?', values: [from - maxEntrySpan, from] }
   if (to !== undefined) yield { sql: 'e.at <= ?', values: [to] }
+}
+
+/** Selects the `entries e` of a receiver. Those of a rota's members have the member's name, and the rota in their key. */
+export function receiverCondition(receiver: string, mayBeRota = false): Condition {
+  const own = { sql: 'e.receiver = ?', values: [receiver] }
+  const end = rotaKey(receiver)
+  const sql = '(SELECT substr(text, -length(?)) FROM group_keys WHERE id = e.group_key) = ?'
+  return mayBeRota ? either(own, { sql, values: [end, end] }) : own
 }
 
 /** The conditions for the alerts of an entry. A single alert has to meet all of them. */

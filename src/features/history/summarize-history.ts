@@ -13,6 +13,7 @@ import {
   type IntegrationSummary,
   minFlaps,
 } from './history-entry.ts'
+import { receiverCondition } from './search-history.ts'
 
 /** After this time, the summary ends with the entries that were read so far, which are the newest. */
 const maxTime: Duration = 500
@@ -50,9 +51,10 @@ const maxSeverities = 20
 /** Summarizes the database of a HistoryDatabase. */
 export function summarizeHistory(
   database: Database.Database,
-  { from, to, receiver, matchers = [] }: HistorySummaryQuery,
+  { from, to, receiver, mayBeRota, matchers = [] }: HistorySummaryQuery,
   clock: Pick<Clock, 'now'>,
 ): HistorySummary {
+  const ofReceiver = receiver === undefined ? undefined : receiverCondition(receiver, mayBeRota)
   const rows = database
     .prepare<(string | number)[], Row>(
       `SELECT e.at, e.times, e.kind, e.receiver, e.integration, e.details ->> 'took' AS took,
@@ -60,10 +62,10 @@ export function summarizeHistory(
       FROM entries e
       WHERE e.at >= ? AND e.at < ? AND e.kind IN (${kinds.map(() => '?').join(', ')})
         AND (e.kind <> 'notification failed' OR e.details ->> 'isReplaced' IS NULL)
-        ${receiver === undefined ? '' : "AND (e.receiver = ? OR e.kind = 'alert firing')"}
+        ${ofReceiver ? `AND (e.kind = 'alert firing' OR ${ofReceiver.sql})` : ''}
       ORDER BY e.at DESC, e.id DESC`,
     )
-    .iterate(from, to, ...kinds, ...(receiver === undefined ? [] : [receiver]))
+    .iterate(from, to, ...kinds, ...(ofReceiver?.values ?? []))
   const deadline = clock.now() + maxTime
   const summary = new SummaryBuilder(from, to)
   const alertOf = alertReader(

@@ -33,7 +33,7 @@ const flags = {
     help: 'Start of the time range, such as `11:42`, `2026-01-31T03:00:00Z` or `-2h`.',
   }),
   to: text({ placeholder: 'TIME', help: 'End of the time range.' }),
-  receiver: text({ short: 'r', placeholder: 'NAME', help: 'Only entries for this receiver.' }),
+  receiver: text({ short: 'r', placeholder: 'NAME', help: 'Only entries for this receiver or rota.' }),
   kind: text({
     placeholder: 'KINDS',
     help: 'Only entries of these kinds, comma-separated, such as `notification sent,attempt failed`.',

@@ -11,3 +11,11 @@ test.each([
   const entry = { id: 1, at: '2027-01-03T12:00:00Z', kind: 'silence created', alerts: [], alertCount: 0 } as const
   expect(eventLine({ ...entry, text: '', matchers: ['team="db"'], startsAt, endsAt }).detail).toBe(detail)
 })
+
+test('the line of an escalation begins with who was paged', () => {
+  const entry = { id: 1, at: endsAt, kind: 'notification sent', text: '', alerts: [], alertCount: 0 } as const
+  const sent = { receiver: 'on-call-b', integration: 'webhook[0]', reason: 'all alerts resolved' }
+  expect(eventLine({ ...entry, ...sent, escalatedFrom: 'primary' }).detail).toBe(
+    'on-call-b · escalated · all alerts resolved',
+  )
+})

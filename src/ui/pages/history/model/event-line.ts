@@ -92,8 +92,9 @@ function detailsOf(entry: WireHistoryEntry): readonly (string | undefined)[] {
     return [endsAt && periodOf(entry), [entry.createdBy, entry.comment].filter(Boolean).join(': ')]
   if (kind === 'alerts suppressed') return [receiver, causeText(reason, byNames.join(', '))]
   if (receiver && kind.endsWith('failed')) return [receiver, error?.replace(/^(?:Post "<redacted>":|unexpected) /, '')]
-  const isPlain = kind === 'notification sent' && !(error || by[0] || entry.fallbackFor || entry.escalatedFrom)
-  return isPlain ? [targetLabel(receiver, entry.integration), reasonText(reason)] : [historyText(entry)]
+  if (kind !== 'notification sent' || error || by[0] || entry.fallbackFor) return [historyText(entry)]
+  const target = entry.escalatedFrom ? [receiver, t`escalated`] : [targetLabel(receiver, entry.integration)]
+  return [...target, reasonText(reason)]
 }
 
 /** A silence that was meant to start now may start a few seconds later, if the clock of its creator is ahead. */

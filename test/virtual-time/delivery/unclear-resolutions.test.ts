@@ -142,7 +142,7 @@ describe('an escalation step', () => {
       '0s': fire('Other'),
       '1m': fire('A'),
       '24m': [receiver('/b', { answers: 502 }), end('A')],
-      '31m': fire('A'),
+      '27m': fire('A'),
       '34m': end('A'),
       '38m': works('/b'),
     })

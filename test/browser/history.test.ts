@@ -252,7 +252,7 @@ test('a group, an alert, a silence and a receiver lead to their history', async 
   await page.getByRole('region', { name: 'Suppressed notifications' }).getByRole('link', { name: 'Quiet' }).waitFor()
   await page.getByRole('heading', { name: /^Suppressed notifications \d+ alerts?$/ }).waitFor()
   await page.goto(`${fixture.router.url}/#/status`)
-  await page.getByRole('link', { name: 'History of broken' }).click()
+  await page.getByRole('link', { name: 'History of broken' }).first().click()
   await entry(page, 'ECONNREFUSED').waitFor()
   expect(await entries(page).filter({ hasText: 'of ops' }).count()).toBe(0)
 })

@@ -2,8 +2,8 @@
 
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
+import classes from '../../components/frame/tabs.module.css'
 import type { SearchParams } from '../../url-search.ts'
-import classes from './history-tabs.module.css'
 
 export function HistoryTabs({ params: { filter = [], receiver = [] } }: { readonly params: SearchParams }) {
   const shared = { search: { filter, receiver }, activeOptions: { exact: true, includeSearch: false } }

@@ -36,7 +36,7 @@ export function MutedAlerts({ silenceId }: { readonly silenceId: string }) {
   return (
     <TitledCard
       title={t`Suppressed notifications`}
-      count={alertCountText(alerts.length)}
+      note={alertCountText(alerts.length)}
       actions={
         <Link className={buttonClass('text')} to="/history" search={{ search: [silenceId] }}>{t`Show in History`}</Link>
       }

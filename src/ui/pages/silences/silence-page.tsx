@@ -97,7 +97,7 @@ function SilenceView({ item }: { readonly item: SilenceItem }) {
       {state !== 'expired' && (
         <TitledCard
           title={state === 'active' ? t`Silenced now` : t`Matching now`}
-          count={formatNumber(alerts.length)}
+          note={formatNumber(alerts.length)}
           actions={
             <Link
               className={buttonClass('text')}

@@ -7,10 +7,11 @@ import { pathOfKey } from '../../../../model/delivery-path.ts'
 import { targetLabel } from '../../../../model/integration-name.ts'
 import { mentions, placeNames } from '../../../../model/labels/naming-labels.ts'
 import { minute } from '../../../../model/time/instant.ts'
-import { compareAlerts, type LineLabel } from '../../../alerts/alert-comparison.ts'
+import type { LineLabel } from '../../../alerts/alert-comparison.ts'
+import { type AlertSubject, subjectOfAlerts, worded } from '../../../alerts/alert-subject.ts'
 import { formatDuration } from '../../../components/time/format-time.ts'
 import { matchersOf, parseChips } from '../../../filter/chip.ts'
-import { labelOf, summaryOf } from '../../../filter/labels.ts'
+import { summaryOf } from '../../../filter/labels.ts'
 import { alertCountText } from '../../../i18n/terms.ts'
 import { lineMatchers } from '../../../silences/line-matchers.ts'
 
@@ -62,25 +63,12 @@ function addedSummary({ kind, alerts, annotations = {} }: WireHistoryEntry, obje
   return Object.values(others).some((value) => mentions(summary, value) && !isShown(value)) ? summary : ''
 }
 
-function worded(labels: readonly LineLabel[]): string {
-  return labels
-    .map(({ name, operator = '=', short, note, isNameOptional }) =>
-      [(isNameOptional ? '' : name + operator) + short, note].filter(Boolean).join(' '),
-    )
-    .join(' · ')
-}
-
-function subjectOf({ alerts, annotations = {}, matchers, groupKey = '' }: WireHistoryEntry) {
-  if (alerts.length === 0) {
-    // The key of a group has its labels after the path of its route.
-    const texts = matchers ?? /^.*\}:(\{.*\})$/s.exec(pathOfKey(groupKey).group)?.slice(1) ?? []
-    const { name, object, tags } = lineMatchers(matchersOf(texts.flatMap(parseChips)))
-    return { name, objects: [[...object, ...tags]], tags: [] }
-  }
-  const described = alerts.map(({ labels }) => ({ labels, annotations }))
-  const rows = described.map(compareAlerts(described, { isPartial: true }).rowOf)
-  const name = [...new Set(alerts.map(({ labels }) => labelOf(labels, 'alertname')))].join(', ')
-  return { name, objects: rows.map(({ object }) => object), tags: rows[0]?.tags ?? [] }
+function subjectOf({ alerts, annotations, matchers, groupKey = '' }: WireHistoryEntry): AlertSubject {
+  if (alerts.length > 0) return subjectOfAlerts(alerts, annotations)
+  // The key of a group has its labels after the path of its route.
+  const texts = matchers ?? /^.*\}:(\{.*\})$/s.exec(pathOfKey(groupKey).group)?.slice(1) ?? []
+  const { name, object, tags } = lineMatchers(matchersOf(texts.flatMap(parseChips)))
+  return { name, objects: [[...object, ...tags]], tags: [] }
 }
 
 function detailsOf(entry: WireHistoryEntry): readonly (string | undefined)[] {

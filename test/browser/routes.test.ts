@@ -14,8 +14,9 @@ import { run } from '../support/processes/child-process.ts'
 import { peer } from '../support/processes/peers.ts'
 import { runCommand } from '../support/run-command.ts'
 import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'
+import { openWebhookSink, type WebhookSink } from '../support/servers/webhook-sink.ts'
 
-const configuration = `
+const configurationFor = (url: string) => `
 route:
   receiver: hook
   group_by: [alertname, cluster]
@@ -36,17 +37,24 @@ route:
 time_intervals:
   - { name: weekend, time_intervals: [{ weekdays: [saturday, sunday], location: Europe/Berlin }] }
   - { name: office, time_intervals: [{ weekdays: ['monday:friday'], times: [{ start_time: '09:00', end_time: '17:00' }] }] }
-receivers: [{ name: hook }, { name: db }, { name: pager }, { name: none }, { name: web }, { name: lacking }, { name: day }, { name: deep }, { name: deeper }]
+receivers:
+  - { name: none }
+  - { name: pager, rota: { rotations: [{ from: '2026-01-05 09:00', every: 7d, receivers: [on-call-a] }] } }
+${['hook', 'db', 'web', 'lacking', 'day', 'deep', 'deeper', 'on-call-a'].map((name) => `  - { name: ${name}, webhook_configs: [{ url: '${url}' }] }`).join('\n')}
 `
 
 let fixture: PageFixture
 let scratch: ScratchDirectory
 let configFile: string
 let table: RoutingTable
+let sink: WebhookSink
 
 beforeAll(async () => {
   scratch = await scratchDirectory()
-  configFile = await scratch.write('routes.yml', configuration)
+  sink = await openWebhookSink()
+  const configuration = configurationFor(sink.url)
+  // amtool does not know rotas.
+  configFile = await scratch.write('routes.yml', configuration.replace(/, rota: .* }$/m, ' }'))
   fixture = await pageFixture({ configuration })
   table = toRoutingTable((await fixture.router.get('/api/tocsin/v1/routes')) as WireRoutes)
   await fixture.fire(
@@ -59,6 +67,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await fixture?.[Symbol.asyncDispose]()
   await scratch?.[Symbol.asyncDispose]()
+  await sink?.[Symbol.asyncDispose]()
 })
 
 describe('the same result as amtool config routes test', () => {
@@ -103,8 +112,11 @@ describe('the same result as amtool config routes test', () => {
 })
 
 const hash = (page: Page): string => decodeURIComponent(new URL(page.url()).hash)
+const flat = (text: string): string => text.replace(/\s+/g, ' ')
+const result = async (page: Page): Promise<string> =>
+  flat(await page.locator('main div[role=status]').last().innerText())
 const matched = async (page: Page, match: 'path' | 'target'): Promise<readonly string[]> =>
-  (await page.locator(`[data-match=${match}]`).allInnerTexts()).map((text) => text.replace(/\s+/g, ' '))
+  (await page.locator(`[data-match=${match}]`).allInnerTexts()).map(flat)
 
 describe('the page', () => {
   test('shows the route tree with the options and the alerts of each route', async () => {
@@ -113,12 +125,18 @@ describe('the page', () => {
     const tree = page.getByRole('list', { name: 'Routes' })
     await tree.waitFor()
     expect(await tree.locator('li').count()).toBe(10)
-    expect((await tree.locator('li').first().innerText()).replace(/\s+/g, ' ')).toMatch(
-      /^all alerts → hook group by alertname, cluster · group wait 0 s · group interval 5 m · repeat interval 4 h no alerts team="db" → db group wait 10 s · continue 1 alert in 1 group severity=~"crit.*" → pager group by all labels · repeat interval 1 h 1 alert in 1 group/,
+    await tree.getByText('webhook').first().waitFor()
+    expect(flat(await tree.locator('li').first().innerText())).toMatch(
+      /^all alerts hook webhook group by alertname, cluster ?group wait 0 s ?group interval 5 m ?repeat interval 4 h team=db db webhook group wait 10 s ?continue 1 alert /,
     )
+    const edges = (column: number) =>
+      tree
+        .locator(`li > div > :nth-child(${column})`)
+        .evaluateAll((cells) => cells.map((cell) => cell.getBoundingClientRect().x))
+    expect([new Set(await edges(2)).size, new Set(await edges(3)).size]).toEqual([1, 1])
     await page.getByText('muted during weekend').waitFor()
     await fixture.fire({ labels: { alertname: 'New', team: 'day' } })
-    await page.locator('li', { hasText: 'active only during office' }).getByText('1 alert in 1 group').last().waitFor()
+    await page.locator('li', { hasText: 'active only during office' }).getByText('1 alert').last().waitFor()
     expect(opened.complaints).toEqual([])
   })
 
@@ -129,15 +147,18 @@ describe('the page', () => {
     await page.keyboard.press('/')
     await page.keyboard.type('team=db')
     await page.keyboard.press('Enter')
-    await page
-      .getByText(/Notifies db.*Grouped by alertname \(absent\) and cluster \(absent\). Group wait 10 s/)
-      .waitFor()
-    await page.getByText(/^Notifies web.*Group wait 0 s/).waitFor()
+    await expect
+      .poll(() => result(page))
+      .toMatch(
+        /^Notifies db .* Group wait 10 s Group interval 5 m Repeat interval 4 h Grouped by alertname \(absent\) cluster \(absent\) Notifies web .* Group wait 0 s/,
+      )
     expect(await matched(page, 'path')).toHaveLength(1)
     expect(await matched(page, 'target')).toHaveLength(2)
     await page.keyboard.type('severity=critical')
     await page.keyboard.press('Enter')
-    await page.getByText(/Notifies pager.*Each alert in its own group. Group wait 10 s/).waitFor()
+    await expect
+      .poll(() => result(page))
+      .toMatch(/^Notifies on-call-a .* Group wait 10 s .* Each alert in its own group/)
     expect(hash(page)).toBe('#/routes?filter={team="db",severity="critical"}')
     await page.keyboard.type('team=x')
     await page.keyboard.press('Enter')
@@ -150,13 +171,39 @@ describe('the page', () => {
     expect(opened.complaints).toEqual([])
   })
 
+  test('says that a receiver without integrations notifies no one', async () => {
+    await using opened = await fixture.open('/routes?filter={team="db",instance="test-1"}')
+    const { page } = opened
+    await expect.poll(() => result(page)).toMatch(/^Notifies no one none has no integrations /)
+    expect((await matched(page, 'target'))[0]).toMatch(/ none notifies no one$/)
+  })
+
+  test('names the member of a rota who is on call, but only for the present', async () => {
+    await using opened = await fixture.open('/routes?filter={team="db",severity="critical"}')
+    const { page } = opened
+    await expect.poll(() => result(page)).toMatch(/^Notifies on-call-a who is on call in pager /)
+    expect((await matched(page, 'target'))[0]).toContain('pager on-call-a is on call')
+    await page.getByRole('button', { name: 'Evaluate at another time' }).click()
+    await expect.poll(() => result(page)).toMatch(/^Notifies pager rota /)
+    expect(await page.getByText('on-call-a').count()).toBe(0)
+  })
+
+  test("links a receiver's name to its alerts, and not a route's count", async () => {
+    await using opened = await fixture.open('/routes')
+    const tree = opened.page.getByRole('list', { name: 'Routes' })
+    await tree.getByText('1 alert').first().waitFor()
+    expect(await tree.getByRole('link', { name: /\d alert/ }).count()).toBe(0)
+    await tree.getByRole('link', { name: 'db', exact: true }).click()
+    await expect.poll(() => hash(opened.page)).toMatch(/^#\/alerts\?.*receiver=db/)
+  })
+
   test('takes the labels of an alert', async () => {
     await using opened = await fixture.open('/routes')
     const { page } = opened
     await page.getByRole('button', { name: 'Select an alert…' }).click()
     await page.getByRole('searchbox', { name: 'Select an alert' }).fill('disk critical')
     await page.getByRole('menuitem', { name: /alertname="Disk".*severity="critical"/ }).click()
-    await page.getByText(/Notifies pager/).waitFor()
+    await page.getByText(/Notifies on-call-a/).waitFor()
     expect(hash(page)).toContain('alertname="Disk"')
   })
 

@@ -5,7 +5,6 @@ import { Button } from '../../components/button/button.tsx'
 import { DateTimeField } from '../../components/time/date-time-field.tsx'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
-import classes from './evaluation-time.module.css'
 
 interface EvaluationTimeProps {
   /** The chosen time in RFC 3339 format. Undefined means now. */
@@ -25,7 +24,7 @@ export function EvaluationTime({ at, onChange }: EvaluationTimeProps) {
     )
   }
   return (
-    <span className={classes.time}>
+    <span data-toolbar>
       <DateTimeField key={zone} label={t`Evaluation time`} at={at} zone={zone} onChange={onChange} />
       <span className="quiet">{zone === 'UTC' ? zone : t`local`}</span>
       <Button variant="text" onClick={() => onChange(undefined)}>{t`Now`}</Button>

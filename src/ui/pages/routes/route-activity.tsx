@@ -8,7 +8,6 @@ import type { Instant } from '../../../model/time/instant.ts'
 import { formatShortTime } from '../../components/time/format-time.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
-import classes from './route-tree.module.css'
 
 /** The time intervals, and the time at which the page evaluates them. */
 export interface Timing {
@@ -20,5 +19,5 @@ export function RouteActivity({ route, intervals, at }: Timing & { readonly rout
   const zone = useObservable(useServices().settings.timeZone)
   const { isActive, until } = useMemo(() => activityOf(route, intervals, at), [route, intervals, at])
   const end = until === undefined ? t`for more than a week` : t`until ${formatShortTime(until, at, zone)}`
-  return <span className={isActive ? classes.active : 'quiet'}>{isActive ? t`active ${end}` : t`muted ${end}`}</span>
+  return <span className={isActive ? undefined : 'warning-text'}>{isActive ? t`active ${end}` : t`muted ${end}`}</span>
 }

@@ -4,7 +4,7 @@ import { walkRoutes } from '../../../alerting/routing/route.ts'
 import { routeTree } from '../../../api/tocsin/route-tree.ts'
 import type { WireRoutes } from '../../../api/tocsin/schema.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
-import { mutingText, ownOptions, routeAlert, routeText } from './route-text.ts'
+import { mutingText, ownOptions, routeAlert } from './route-text.ts'
 import { toRoutingTable } from './routing-table.ts'
 
 const config = parseConfig(
@@ -52,21 +52,6 @@ test.each<[Record<string, string>, readonly string[], number]>([
   const { targets, path } = routeAlert(table, labelsOf(labels))
   expect(targets.map(({ receiver }) => receiver)).toEqual(receivers)
   expect(path.size).toBe(onPath)
-})
-
-test.each<[Record<string, string>, string]>([
-  [
-    { alertname: 'Disk' },
-    'Grouped by alertname (Disk) and cluster (absent). Group wait 30 s, group interval 5 m, repeat interval 4 h.',
-  ],
-  [
-    { team: 'db', severity: 'crit' },
-    'Each alert in its own group. Group wait 10 s, group interval 5 m, repeat interval 1 h.',
-  ],
-])('describes the route of %j', (record, text) => {
-  const labels = labelsOf(record)
-  const [route] = routeAlert(table, labels).targets
-  expect(routeText(route!, labels)).toBe(text)
 })
 
 describe('muting', () => {

@@ -3,7 +3,7 @@
 
 import { t } from '@lingui/core/macro'
 import { endOfMuting, mutedByTimes, type TimeIntervals } from '../../../alerting/pipeline/time-intervals.ts'
-import { groupLabelsFor, matchRoutes, type Route } from '../../../alerting/routing/route.ts'
+import { matchRoutes, type Route } from '../../../alerting/routing/route.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { formatDuration } from '../../components/time/format-time.ts'
@@ -41,30 +41,9 @@ interface Evaluation {
   readonly formatTime: (at: Instant) => string
 }
 
-/** Describes a route, as in `Grouped by cluster (eu-1). Group wait 30 s, group interval 5 m, repeat interval 4 h.` */
-export function routeText(route: Route, labels: LabelSet): string {
-  const wait = formatDuration(route.groupWait)
-  const interval = formatDuration(route.groupInterval)
-  const repeat = formatDuration(route.repeatInterval)
-  const timings = t`Group wait ${wait}, group interval ${interval}, repeat interval ${repeat}.`
-  const steps = stepsText(route)
-  return [
-    groupingText(route, labels),
-    timings,
-    ...(steps === '' ? [] : [t`Unless acknowledged, escalates to ${steps}.`]),
-  ].join(' ')
-}
-
-function stepsText({ escalate }: Route): string {
+/** Lists the steps of a route, as in `team-lead after 15 m`. Returns '' if it has none. */
+export function stepsText({ escalate }: Route): string {
   return formatList(escalate.map(({ receiver, after }) => t`${receiver} after ${formatDuration(after)}`))
-}
-
-function groupingText(route: Route, labels: LabelSet): string {
-  if (route.groupByAll) return t`Each alert in its own group.`
-  if (route.groupBy.length === 0) return t`All of the route's alerts form one group.`
-  const present = groupLabelsFor(route, labels)
-  const names = route.groupBy.map((name) => `${name} (${present.has(name) ? present.get(name) : t`absent`})`)
-  return t`Grouped by ${formatList(names)}.`
 }
 
 /** Explains why and until when the route is muted. Returns undefined when it is not muted. */

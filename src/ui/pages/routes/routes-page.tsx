@@ -5,11 +5,12 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { useMemo, useRef, useState } from 'react'
 import type { WireGroups } from '../../../api/tocsin/schema.ts'
 import { minute } from '../../../model/time/instant.ts'
-import { useAllGroups, useRoutes } from '../../api/queries.ts'
+import { useAllGroups, useReceiverRecords, useRoutes } from '../../api/queries.ts'
 import { Button } from '../../components/button/button.tsx'
 import card from '../../components/card/card.module.css'
 import { FilterBar, type FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
+import classes from '../../components/frame/toolbar.module.css'
 import { useShortcuts } from '../../components/shortcuts/use-shortcuts.ts'
 import { useNow } from '../../components/time/times.tsx'
 import { chipOf } from '../../filter/chip.ts'
@@ -18,9 +19,9 @@ import { LabelVocabulary } from '../../filter/vocabulary.ts'
 import type { SearchParams } from '../../url-search.ts'
 import { AlertPicker } from './alert-picker.tsx'
 import { EvaluationTime } from './evaluation-time.tsx'
+import { summarizeReceivers } from './receiver-summary.ts'
 import { routeAlert } from './route-text.ts'
-import { type RouteCount, RouteTree } from './route-tree.tsx'
-import classes from './routes-page.module.css'
+import { RouteTree } from './route-tree.tsx'
 import {
   labelsOf,
   type RoutesView,
@@ -52,6 +53,11 @@ export function RoutesPage() {
   )
   const currentMinute = Math.floor(useNow() / minute) * minute
   const at = view.at === undefined ? currentMinute : Date.parse(view.at)
+  const isNow = view.at === undefined
+  const { data: records, isPending } = useReceiverRecords()
+  const receivers = useMemo(() => summarizeReceivers(records ?? [], isNow), [records, isNow])
+  // Without the receivers, the page would briefly say that one without integrations is notified.
+  const timing = isPending || table === undefined ? undefined : { intervals: table.intervals, at }
   const [isPicking, setPicking] = useState(false)
   const filterBar = useRef<FilterBarHandle>(null)
   const change = (part: Partial<RoutesView>): void =>
@@ -62,7 +68,7 @@ export function RoutesPage() {
     <>
       <PageTitle isHidden>{t`Routes`}</PageTitle>
       <div className={classes.toolbar} data-toolbar>
-        <div className={classes.labels}>
+        <div className={classes.filter}>
           <FilterBar
             ref={filterBar}
             chips={view.chips}
@@ -77,16 +83,25 @@ export function RoutesPage() {
         <EvaluationTime at={view.at} onChange={(at) => change({ at })} />
         <Link to="/simulation" preload={false}>{t`Try a configuration`}</Link>
       </div>
-      {table === undefined && (
+      {timing === undefined && (
         <p className="quiet">{error === null ? t`Loading routes…` : t`The routes could not be loaded yet.`}</p>
       )}
-      {table !== undefined && matched !== undefined && (
-        <RoutingResult table={table} matched={matched} labels={labels} at={at} isNow={view.at === undefined} />
-      )}
-      {table !== undefined && (
-        <div className={`${card.box} ${card.ground} ${classes.card}`}>
-          {' '}
-          <RouteTree root={table.root} matched={matched} counts={counts} timing={{ intervals: table.intervals, at }} />
+      <div role="status">
+        {timing &&
+          matched?.targets.map((route) => (
+            <RoutingResult
+              key={route.id}
+              route={route}
+              receiver={receivers.get(route.receiver)}
+              labels={labels}
+              timing={timing}
+              isNow={isNow}
+            />
+          ))}
+      </div>
+      {table && timing && (
+        <div className={`${card.box} ${card.ground}`}>
+          <RouteTree root={table.root} live={{ matched, counts, receivers, timing }} />
         </div>
       )}
       {isPicking && (
@@ -99,11 +114,9 @@ export function RoutesPage() {
   )
 }
 
-function countByRoute(groups: WireGroups | undefined): ReadonlyMap<string, RouteCount> {
-  const counts = new Map<string, RouteCount>()
-  for (const { routeId, alerts } of groups?.groups ?? []) {
-    const count = counts.get(routeId) ?? { groups: 0, alerts: 0 }
-    counts.set(routeId, { groups: count.groups + 1, alerts: count.alerts + alerts.length })
-  }
+function countByRoute(groups: WireGroups | undefined): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>()
+  for (const { routeId, alerts } of groups?.groups ?? [])
+    counts.set(routeId, (counts.get(routeId) ?? 0) + alerts.length)
   return counts
 }

@@ -158,7 +158,7 @@ const states: readonly State[] = [
   },
   { name: 'routes', url: '/routes?filter={team="db",alertname="BackupFailed"}', shows: '[role=status] time' },
   { name: 'simulation', url: '/simulation', clicks: ['main button[class*=primary]'], shows: 'main table' },
-  { name: 'status', url: '/status', shows: '#dead-letters' },
+  { name: 'status', url: '/status', shows: 'section[data-severity] details' },
   {
     name: 'receiver-test',
     url: '/status',

@@ -38,7 +38,7 @@ afterAll(async () => {
 test('an admin finds out why a notification was refused, and sends it again', async () => {
   await using opened = await fixture.open('/status')
   const { page } = opened
-  const letters = page.getByRole('region', { name: 'Dead letters' })
+  const letters = page.locator('section', { has: page.getByRole('heading', { name: /dead letter/ }) })
   await letters.getByText('channel_is_archived').waitFor()
   expect(await accessibilityFaults(page)).toEqual([])
 

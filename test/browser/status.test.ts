@@ -5,12 +5,13 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { type OpenPage, openPage, seriousFaults } from '../support/page-fixture.ts'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
+import { accessibilityFaults, type OpenPage, openPage, seriousFaults } from '../support/page-fixture.ts'
 import { type AlertRouter, dataDirectory, startRouter } from '../support/processes/alert-router.ts'
 import { openBrowser } from '../support/processes/browser.ts'
 import { freePort } from '../support/processes/free-port.ts'
 import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'
+import { recordingServer } from '../support/servers/recording-server.ts'
 import { openWebhookSink, type WebhookSink } from '../support/servers/webhook-sink.ts'
 
 const configuration = (url: string): string => `
@@ -63,17 +64,21 @@ afterAll(() => stack.disposeAsync())
 const open = (options = {}): Promise<OpenPage> => openPage(browser, `${router.url}/#/status`, options)
 
 describe('the page', () => {
-  test('lists the last success and failure of each receiver, failing ones first', async () => {
+  test('lists the last result of each receiver, failing ones first', async () => {
     await using opened = await open()
     const { page } = opened
     const rows = page.locator('tbody tr')
     await rows.filter({ hasText: 'failing' }).waitFor()
     const texts = (await rows.allInnerTexts()).map((text) => text.replace(/\s+/g, ' '))
     expect(texts).toEqual([
-      expect.stringMatching(/^broken webhook failing none \d+ s ago.*ECONNREFUSED/),
-      expect.stringMatching(/^works webhook \d+ s ago none History Test$/),
-      expect.stringMatching(/^none no integrations/),
+      expect.stringMatching(/^broken webhook failing · nothing delivered yet Test History$/),
+      expect.stringMatching(/^works webhook sent \d+ s ago Test History$/),
+      expect.stringMatching(/^none notifies no one/),
     ])
+    const card = page.locator('section', { has: page.getByRole('heading', { name: /^broken is failing.*retrying$/ }) })
+    expect(await card.innerText()).toContain('ECONNREFUSED')
+    expect(await page.getByText('ECONNREFUSED').count()).toBe(1)
+    expect(await page.getByRole('heading').nth(1).innerText()).toBe('Damaged data was quarantined')
     expect(opened.complaints).toEqual([])
   })
 
@@ -90,7 +95,8 @@ describe('the page', () => {
   test('shows the configuration with highlighted syntax and without secrets', async () => {
     await using opened = await open()
     const { page } = opened
-    const config = page.getByLabel('Configuration file')
+    await page.getByText('Configuration file').click()
+    const config = page.getByRole('region', { name: 'Configuration' }).locator('pre')
     await config.getByText('group_wait').first().waitFor()
     const text = await config.innerText()
     expect(text).toContain('password: <secret>')
@@ -126,6 +132,62 @@ describe('the page', () => {
   })
 })
 
+test('a failure is told once above its dead letters, which outlast a recovery and a removal', async () => {
+  let status = 401
+  const service = await recordingServer(({ body }, response) =>
+    body.includes('Malformed')
+      ? response.writeHead(400).end('bad field')
+      : response.writeHead(status).end('token expired'),
+  )
+  onTestFinished(() => service.close())
+  const withReceiver = (name: string) => `
+route: { receiver: ${name}, group_by: [alertname, instance], group_wait: 0s }
+receivers: [{ name: ${name}, webhook_configs: [{ url: '${service.url}' }] }]`
+  await using own = await scratchDirectory()
+  await using server = await startRouter('tocsin', {
+    configFile: await own.write('a.yml', withReceiver('tickets')),
+    directory: own.path,
+  })
+  await using opened = await openPage(browser, `${server.url}/#/status`)
+  const { page } = opened
+  const fire = (alertname: string, ...hosts: string[]) =>
+    server.post(
+      '/api/v2/alerts',
+      hosts.map((instance) => ({ labels: { alertname, instance, severity: 'warning' } })),
+    )
+  const heading = (name: RegExp) => page.getByRole('heading', { name }).waitFor()
+
+  await fire('<b>DiskFull</b>', 'db-1', 'db-2', 'db-3', 'db-4', 'db-5')
+  await heading(/^tickets is failing.*5 dead letters$/)
+  expect(await page.getByText('token expired').count()).toBe(1)
+  expect(await page.getByRole('button', { name: 'Send again' }).count()).toBe(5)
+  const letter = page.locator('details', { hasText: 'db-3' })
+  expect(await letter.innerText()).toMatch(/^<b>DiskFull<\/b>\s+db-3 warning · firing$/)
+  await letter.locator('summary').press('Enter')
+  expect(await letter.innerText()).toContain('severity=warning')
+  expect(await accessibilityFaults(page)).toEqual([])
+
+  await fire('Malformed', 'db-1')
+  await heading(/6 dead letters$/)
+  await page.getByRole('button', { name: 'Show 1 more' }).click()
+  await expect
+    .poll(() => page.locator('[data-severity] pre').allInnerTexts())
+    .toEqual([expect.stringContaining('bad field'), expect.stringContaining('token expired')])
+
+  status = 200
+  await fire('Fine', 'db-1')
+  await heading(/^tickets works again, but has dead letters/)
+  const row = page.getByRole('row', { name: /tickets/ })
+  await row.getByText(/^failed/).click()
+  expect(await row.innerText()).toContain('bad field')
+
+  await own.write('a.yml', withReceiver('renamed'))
+  await server.post('/-/reload')
+  await heading(/^tickets has dead letters from a removed integration/)
+  expect(await page.getByRole('button', { name: 'Test tickets' }).count()).toBe(0)
+  expect(opened.complaints).toEqual([])
+})
+
 test('a cluster port that goes around the logins causes a warning', async () => {
   await using own = await scratchDirectory()
   const trustedProxy = { addresses: ['127.0.0.1'], user_header: 'X-User' }
@@ -146,7 +208,8 @@ test('axe reports nothing serious on a phone', async () => {
   await using opened = await open({ viewport })
   const { page } = opened
   await page.locator('tbody tr').first().waitFor()
-  await page.getByLabel('Configuration file').getByText('group_wait').first().waitFor()
+  await page.getByText('Configuration file').click()
+  await page.getByRole('region', { name: 'Configuration' }).locator('pre').getByText('group_wait').first().waitFor()
   expect(await seriousFaults(page)).toEqual([])
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(viewport.width)
 })

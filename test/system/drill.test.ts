@@ -248,8 +248,8 @@ contexts: [{ name: test, context: { cluster: test, user: test, namespace: monito
       return site.start()
     },
   },
-  TocsinNotificationsFailing: { heading: 'Notifications are failing', cause: keepFiring('refusing') },
-  TocsinDeadLetters: { heading: 'Notifications were not delivered', cause: keepFiring('refusing') },
+  TocsinNotificationsFailing: { heading: 'refusing is failing', cause: keepFiring('refusing') },
+  TocsinDeadLetters: { heading: 'dead letter', cause: keepFiring('refusing') },
   TocsinFallbackActive: { heading: 'A fallback is standing in', cause: keepFiring('replaced') },
   TocsinScheduleFailing: {
     heading: 'Schedules cannot create their silences',

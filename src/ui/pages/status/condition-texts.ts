@@ -8,7 +8,7 @@ interface ConditionText {
   readonly advice: string
 }
 
-/** Returns the texts by condition. A condition has none if `Problems` shows it with details of its own. */
+/** Returns the texts by condition. A condition has none if the page shows it with details of its own. */
 export function conditionTexts(): Readonly<Record<ConditionName, ConditionText | undefined>> {
   return {
     TocsinAlertsRefused: {
@@ -19,17 +19,9 @@ export function conditionTexts(): Readonly<Record<ConditionName, ConditionText |
       title: t`The web configuration is invalid`,
       advice: t`The last valid one is still in effect, but the next start would fail. Fix the file. No reload is needed.`,
     },
-    TocsinNotificationsFailing: {
-      title: t`Notifications are failing`,
-      advice: t`Fix the errors shown in the receivers table.`,
-    },
-    TocsinDeadLetters: {
-      title: t`Notifications were not delivered`,
-      advice: t`Fix the cause, then resend or discard the dead letters.`,
-    },
     TocsinFallbackActive: {
       title: t`A fallback is standing in`,
-      advice: t`Fix the errors shown in the receivers table.`,
+      advice: t`Fix the errors of these receivers:`,
     },
     TocsinScheduleFailing: {
       title: t`Schedules cannot create their silences`,
@@ -43,6 +35,8 @@ export function conditionTexts(): Readonly<Record<ConditionName, ConditionText |
       title: t`Tocsin has hit a bug`,
       advice: t`Check that notifications arrive, and report the bug with its stack trace from the log. This warning ends 15 minutes after the last error.`,
     },
+    TocsinNotificationsFailing: undefined,
+    TocsinDeadLetters: undefined,
     TocsinAlertsArriveEnded: undefined,
     TocsinConfigurationRefused: undefined,
     TocsinConfigurationPartRefused: undefined,

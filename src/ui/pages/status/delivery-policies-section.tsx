@@ -4,40 +4,34 @@ import { plural, t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import type { WireReceiverRecord } from '../../../api/tocsin/schema.ts'
 import { useReceiverRecords } from '../../api/queries.ts'
+import { CardTable } from '../../components/card/card-table.tsx'
+import { TitledCard } from '../../components/card/titled-card.tsx'
 import { formatDuration } from '../../components/time/format-time.ts'
 import { ShortTime } from '../../components/time/times.tsx'
-import classes from './receivers-section.module.css'
+import classes from './status-page.module.css'
 
 export function DeliveryPoliciesSection() {
   const { data = [] } = useReceiverRecords()
   const receivers = data.filter(({ fallback, rateLimit }) => fallback !== undefined || rateLimit !== undefined)
   if (receivers.length === 0) return null
   return (
-    <section aria-labelledby="delivery-policies">
-      <h2 id="delivery-policies">{t`Fallbacks and rate limits`}</h2>
-      <table className={classes.table}>
-        <thead>
-          <tr>
-            <th scope="col">{t`Receiver`}</th>
-            <th scope="col">{t`Fallback`}</th>
-            <th scope="col">{t`Rate limit`}</th>
+    <TitledCard title={t`Fallbacks and rate limits`}>
+      <CardTable label={t`Fallbacks and rate limits`} columns={[t`Receiver`, t`Fallback`, t`Rate limit`]}>
+        {receivers.map((record) => (
+          <tr key={record.name} data-state={record.fallback?.activeSince && 'failing'}>
+            <th scope="row" className={classes.name}>
+              {record.name}
+            </th>
+            <td data-label={t`Fallback`}>
+              <Fallback {...record} />
+            </td>
+            <td data-label={t`Rate limit`}>
+              <RateLimit {...record} />
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {receivers.map((record) => (
-            <tr key={record.name} data-state={record.fallback?.activeSince && 'failing'}>
-              <th scope="row">{record.name}</th>
-              <td data-label={t`Fallback`}>
-                <Fallback {...record} />
-              </td>
-              <td data-label={t`Rate limit`}>
-                <RateLimit {...record} />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </section>
+        ))}
+      </CardTable>
+    </TitledCard>
   )
 }
 
@@ -47,7 +41,7 @@ function Fallback({ fallback }: WireReceiverRecord) {
   const after = formatDuration(fallback.after)
   if (activeSince === undefined) return t`${receiver}, after ${after}`
   return (
-    <strong className={classes.failing}>
+    <strong className="critical-text">
       <Trans>
         {receiver} has been standing in since <ShortTime at={activeSince} />
       </Trans>

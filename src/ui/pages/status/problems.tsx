@@ -7,10 +7,11 @@ import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import type { WireOperation } from '../../../api/tocsin/operation-schema.ts'
 import { useOperation } from '../../api/queries.ts'
+import { CardCode } from '../../components/card/card-code.tsx'
+import { cardBody, TitledCard } from '../../components/card/titled-card.tsx'
 import { ExactTime, ShortTime } from '../../components/time/times.tsx'
 import { clockOffsetText } from './clock-offset-text.ts'
 import { conditionTexts } from './condition-texts.ts'
-import classes from './problems.module.css'
 
 export function Problems() {
   const { data } = useOperation()
@@ -24,7 +25,7 @@ export function Problems() {
           text && (
             <Problem key={rule} severity={severity} title={text.title}>
               <p>{text.advice}</p>
-              <Report text={detail} />
+              <CardCode>{detail}</CardCode>
             </Problem>
           )
         )
@@ -47,7 +48,7 @@ export function Problems() {
               <code className="mono">POST /-/reload</code>.
             </Trans>
           </p>
-          <Report text={config.refused.error} />
+          <CardCode>{config.refused.error}</CardCode>
         </Problem>
       )}
       <PartProblems config={config} />
@@ -144,7 +145,7 @@ function PartProblems({
               ? t`The teams' routes are missing, because their resources have never been loaded. Their alerts go to other receivers.`
               : t`Previously loaded resources are still in effect.`}
           </p>
-          <Report text={kubernetesProblem} />
+          <CardCode>{kubernetesProblem}</CardCode>
         </Problem>
       )}
       {rejected.map(({ name, inForce, error = '' }) => (
@@ -155,7 +156,7 @@ function PartProblems({
               : t`Its last good version is still in effect.`}{' '}
             {t`The rest of the configuration is not affected.`}
           </p>
-          <Report text={error} />
+          <CardCode>{error}</CardCode>
         </Problem>
       ))}
     </>
@@ -181,15 +182,6 @@ function LinkProblem({ url }: { readonly url: string }) {
   )
 }
 
-function Report({ text }: { readonly text: string }) {
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: text that scrolls must be reachable with the keyboard
-    <pre className={classes.report} tabIndex={0}>
-      {text}
-    </pre>
-  )
-}
-
 interface ProblemProps {
   readonly severity: 'critical' | 'warning'
   readonly title: ReactNode
@@ -198,9 +190,8 @@ interface ProblemProps {
 
 function Problem({ severity, title, children }: ProblemProps) {
   return (
-    <section className={`${classes.problem} ${classes[severity]}`} data-severity={severity}>
-      <h2>{title}</h2>
-      {children}
-    </section>
+    <TitledCard title={title} severity={severity}>
+      <div className={cardBody}>{children}</div>
+    </TitledCard>
   )
 }

@@ -1,4 +1,4 @@
-// Shows when each integration last succeeded and last failed.
+// Shows the last result of each integration. The card of a failing one has its error.
 
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
@@ -6,115 +6,106 @@ import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import { integrationLabel } from '../../../model/integration-name.ts'
 import { quoteRegexp } from '../../../model/matchers/matcher-sets.ts'
-import { WebhookHint } from '../../alerts/webhook-hint.tsx'
 import { useReceiverRecords } from '../../api/queries.ts'
-import { Button } from '../../components/button/button.tsx'
+import { Button, buttonClass } from '../../components/button/button.tsx'
+import { CardTable } from '../../components/card/card-table.tsx'
+import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { TextWithLinks } from '../../components/text/safe-link.tsx'
 import { Age } from '../../components/time/times.tsx'
 import { useIdentity } from '../../identity/use-identity.ts'
 import { ReceiverTestDialog, type TestTarget } from './deliveries/receiver-test-dialog.tsx'
 import { type ReceiverRow, receiverRows } from './receiver-rows.ts'
-import classes from './receivers-section.module.css'
+import classes from './status-page.module.css'
 
 export function ReceiversSection() {
   const { data, error } = useReceiverRecords()
   return (
-    <section aria-labelledby="receivers">
-      <h2 id="receivers">{t`Receivers`}</h2>
-      {data === undefined && (
-        <p className="quiet">{error === null ? t`Loading receivers…` : t`The receivers could not be loaded yet.`}</p>
+    <TitledCard title={t`Receivers`} note={t`since the server started`}>
+      {data === undefined ? (
+        <p className={cardRow}>{error === null ? t`Loading receivers…` : t`The receivers could not be loaded yet.`}</p>
+      ) : (
+        <CardTable label={t`Receivers`} columns={[t`Receiver`, t`Integration`, t`Last result`]} corner="">
+          {receiverRows(data).map((row) => (
+            <Row key={JSON.stringify([row.receiver, row.integration?.name, row.integration?.index])} {...row} />
+          ))}
+        </CardTable>
       )}
-      {data !== undefined && (
-        <table className={classes.table}>
-          <thead>
-            <tr>
-              <th scope="col">{t`Receiver`}</th>
-              <th scope="col">{t`Integration`}</th>
-              <th scope="col">{t`Last success`}</th>
-              <th scope="col">{t`Last failure`}</th>
-              <td />
-            </tr>
-          </thead>
-          <tbody>
-            {receiverRows(data).map((row) => (
-              <Row key={JSON.stringify([row.receiver, row.integration?.name, row.integration?.index])} row={row} />
-            ))}
-          </tbody>
-        </table>
-      )}
-      <p className="quiet">{t`Since the server started.`}</p>
-    </section>
+    </TitledCard>
   )
 }
 
-function Row({ row: { receiver, integration, onCall, state } }: { readonly row: ReceiverRow }) {
+function Row(row: ReceiverRow) {
+  const { receiver, integration, onCall, state } = row
   return (
     <tr data-state={state}>
-      <th scope="row">
+      <th scope="row" className={classes.name}>
         <Link to="/alerts" search={{ receiver: [quoteRegexp(receiver)] }}>
           {receiver}
         </Link>
       </th>
-      {integration === undefined ? (
-        <td colSpan={3} className="quiet">
-          {onCall === undefined ? t`no integrations` : t`a rota: ${onCall} is on call`}
-        </td>
-      ) : (
-        <>
-          <td>
-            {integrationLabel(integration)}
-            {state === 'failing' && <strong className={classes.failing}> {t`failing`}</strong>}
-            {state === 'partial' && <strong className={classes.failing}> {t`only partly sent`}</strong>}
-          </td>
-          <td data-label={t`Last success`}>
-            {integration.lastSent === undefined ? (
-              <span className="quiet">{t`none`}</span>
-            ) : (
-              <Ago at={integration.lastSent.at} />
-            )}
-          </td>
-          <td data-label={t`Last failure`}>
-            <LastFailure failure={integration.lastFailed} isFailing={state === 'failing'} />
-          </td>
-        </>
-      )}
-      <td className={classes.actions}>
-        <Link to="/history" search={{ receiver: [receiver] }} aria-label={t`History of ${receiver}`}>{t`History`}</Link>
-        {integration !== undefined && <TestButton receiver={receiver} integration={integration} />}
+      <td className={`quiet ${classes.integration}`}>
+        {integration ? integrationLabel(integration) : onCall && t`rota`}
+      </td>
+      <td className={`quiet ${classes.result}`} data-label="">
+        <LastResult {...row} />
+      </td>
+      <td>
+        <ReceiverActions receiver={receiver} integration={integration} />
       </td>
     </tr>
   )
 }
 
-function TestButton({ receiver, integration }: TestTarget) {
-  const [isOpen, setOpen] = useState(false)
-  if (useIdentity()?.role !== 'admin') return null
+function LastResult({ integration, onCall, state }: ReceiverRow) {
+  if (integration === undefined) return onCall === undefined ? t`notifies no one` : t`${onCall} is on call`
+  const { lastSent, lastFailed } = integration
   return (
     <>
-      {' '}
-      <Button variant="text" aria-label={t`Test ${receiver}`} onClick={() => setOpen(true)}>{t`Test`}</Button>
-      {isOpen && <ReceiverTestDialog receiver={receiver} integration={integration} onClose={() => setOpen(false)} />}
+      {state === 'failing' && <span className="critical-text">{t`failing`} · </span>}
+      {state === 'partial' && <span className="critical-text">{t`only partly sent`} · </span>}
+      {lastSent === undefined ? (
+        t`nothing delivered yet`
+      ) : (
+        <Trans>
+          sent <Age at={lastSent.at} /> ago
+        </Trans>
+      )}
+      {state === 'working' && lastFailed !== undefined && (
+        <details>
+          <summary>
+            <Trans>
+              failed <Age at={lastFailed.at} /> ago
+            </Trans>
+          </summary>
+          <TextWithLinks text={lastFailed.error} />
+        </details>
+      )}
     </>
   )
 }
 
-interface LastFailureProps {
-  readonly failure: NonNullable<ReceiverRow['integration']>['lastFailed']
-  readonly isFailing: boolean
-}
-
-function LastFailure({ failure, isFailing }: LastFailureProps) {
-  if (failure === undefined) return <span className="quiet">{t`none`}</span>
+/** The link to a receiver's history, and for admins the button that tests an integration. */
+export function ReceiverActions({
+  receiver,
+  integration,
+}: Pick<TestTarget, 'receiver'> & { readonly integration: TestTarget['integration'] | undefined }) {
+  const [isOpen, setOpen] = useState(false)
+  const mayTest = useIdentity()?.role === 'admin' && integration !== undefined
   return (
-    <>
-      <Ago at={failure.at} />
-      {/* The API omits `reason` while the server is still retrying. */}
-      {failure.reason === undefined && isFailing && <span className="quiet"> · {t`retrying`}</span>}
-      <div className={classes.error}>
-        <TextWithLinks text={failure.error} />
-      </div>
-      {isFailing && <WebhookHint error={failure.error} />}
-    </>
+    <span className={classes.actions}>
+      {mayTest && (
+        <Button variant="text" aria-label={t`Test ${receiver}`} onClick={() => setOpen(true)}>{t`Test`}</Button>
+      )}
+      <Link
+        className={buttonClass('text')}
+        to="/history"
+        search={{ receiver: [receiver] }}
+        aria-label={t`History of ${receiver}`}
+      >{t`History`}</Link>
+      {mayTest && isOpen && (
+        <ReceiverTestDialog receiver={receiver} integration={integration} onClose={() => setOpen(false)} />
+      )}
+    </span>
   )
 }
 

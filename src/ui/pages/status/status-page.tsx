@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro'
 import card from '../../components/card/card.module.css'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { ConfigSection } from './config-section.tsx'
-import { DeadLettersSection } from './deliveries/dead-letters-section.tsx'
+import { FailureCards } from './deliveries/failure-cards.tsx'
 import { DeliveryPoliciesSection } from './delivery-policies-section.tsx'
 import { HeartbeatsSection } from './heartbeats-section.tsx'
 import { PartsSection } from './parts-section.tsx'
@@ -15,14 +15,18 @@ import classes from './status-page.module.css'
 
 export function StatusPage() {
   return (
-    <div className={`${card.box} ${card.ground} ${classes.page}`}>
+    <div className={card.ground}>
       <PageTitle isHidden>{t`Status`}</PageTitle>
       <Problems />
-      <DeadLettersSection />
-      <ReceiversSection />
-      <DeliveryPoliciesSection />
-      <HeartbeatsSection />
-      <ServerSection />
+      <FailureCards />
+      <div className={classes.columns}>
+        <ReceiversSection />
+        <div>
+          <ServerSection />
+          <DeliveryPoliciesSection />
+          <HeartbeatsSection />
+        </div>
+      </div>
       <PartsSection />
       <ConfigSection />
     </div>

@@ -8,9 +8,11 @@ import { formatOrigin } from '../../../model/config-origin.ts'
 import { Matcher } from '../../../model/matchers/matcher.ts'
 import { Button, buttonClass } from '../../components/button/button.tsx'
 import { CopyButton } from '../../components/button/copy-button.tsx'
+import { CardCode } from '../../components/card/card-code.tsx'
+import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { formatList } from '../../i18n/formats.ts'
 import { moreText } from '../../i18n/terms.ts'
-import { AdviceOutcome } from './advice-outcome.tsx'
+import { Saving, TradeOff } from './advice-outcome.tsx'
 import { findingTexts, objectionTexts } from './finding-texts.ts'
 import { Strip, StripAxis } from './report-charts.tsx'
 import classes from './report-page.module.css'
@@ -22,61 +24,77 @@ interface AdviceListProps {
   readonly onPick: (matcher: string) => void
 }
 
-export function AdviceList({ report, isRunning, onPick }: AdviceListProps) {
-  const alerts = report.alerts.filter(({ findings }) => findings.length > 0)
+export function AdviceList(props: AdviceListProps) {
+  const alerts = props.report.alerts.filter(({ findings }) => findings.length > 0)
   return (
     <section>
-      <h2>{t`What to change first`}</h2>
-      <p className="quiet">
-        {alerts.length === 0
-          ? t`No findings: no alert has shown a pattern of noise often enough.`
-          : t`Savings and trade-offs come from replaying this period with each change. Resolved notifications are included, and nothing here changes your configuration. Each strip shows when the alert fired, with its notifications above.`}
-      </p>
-      {alerts.map((alert, rank) => (
-        <article key={alert.alertname} className={classes.alert} aria-label={alert.alertname}>
-          {alert.findings.map((finding, index) => (
-            <div key={finding.kind} className={classes.finding}>
-              <div>
-                <h3>
-                  {index === 0 ? `${rank + 1}. ${alert.alertname}` : finding.objection ? t`Also:` : t`Or instead:`}{' '}
-                  <span className={classes.kind}>{findingTexts[finding.kind].name}</span>
-                </h3>
-                {index === 0 && <Strip report={report} alert={alert} />}
-                {index === 0 && <StripAxis report={report} />}
-                {index === 0 && alert.notifications > 0 && <Burden alert={alert} />}
-                <Culprits finding={finding} />
-                <p className="quiet">{findingTexts[finding.kind].rule}</p>
-              </div>
-              <Change finding={finding} />
-              <div>
-                <AdviceOutcome report={report} finding={finding} notifications={alert.notifications} />
-                {finding.saved === undefined && !finding.objection && !isRunning && (
-                  <>
-                    <p className="quiet">{t`Not replayed. Select only this alert, or a shorter period.`}</p>
-                    <Button
-                      onClick={() => onPick(String(new Matcher('=', 'alertname', alert.alertname)))}
-                    >{t`Replay this alert`}</Button>
-                  </>
-                )}
-              </div>
-            </div>
-          ))}
-        </article>
+      <h2 className={classes.heading}>{t`What to change first`}</h2>
+      {alerts.length === 0 && (
+        <TitledCard title={t`No findings: no alert has shown a pattern of noise often enough.`} />
+      )}
+      {alerts.map((alert, index) => (
+        <AdviceCard key={alert.alertname} {...props} alert={alert} rank={index + 1} />
       ))}
     </section>
   )
 }
 
-/** A saving means less in a chat room than on a pager, and noise that is new may be a real fault. */
-function Burden({ alert: { receivers, notifications, wakings, previous } }: { readonly alert: WireReportedAlert }) {
+/** The header has the saving of the first finding. Further findings have a heading of their own. */
+function AdviceCard({
+  report,
+  isRunning,
+  onPick,
+  alert,
+  rank,
+}: AdviceListProps & { readonly alert: WireReportedAlert; readonly rank: number }) {
+  const { alertname, findings, receivers, notifications, wakings, previous } = alert
+  const [first] = findings
+  if (first === undefined) return null
+  // A saving means less in a chat room than on a pager.
   const names = formatList(receivers, 'conjunction')
+  const burden = notifications > 0 && t`Sent to ${names}. Night-time wake-ups: ${wakings}.`
   return (
-    <p>
-      {t`Sent to ${names}. Night-time wake-ups: ${wakings}.`}{' '}
-      {previous !== undefined && notifications >= 2 * previous && (
-        <mark>{t`The previous period had only ${previous}, so look for a cause first.`}</mark>
-      )}
-    </p>
+    <article aria-label={alertname}>
+      <TitledCard
+        title={`${rank}. ${alertname}`}
+        note={[findingTexts[first.kind].name, burden].filter(Boolean).join(' · ')}
+        severity="warning"
+        actions={<Saving finding={first} notifications={notifications} />}
+      >
+        {findings.map((finding) => (
+          <div key={finding.kind} className={`${cardRow} ${classes.finding}`}>
+            {finding !== first && (
+              <h3>
+                {finding.objection ? t`Also:` : t`Or instead:`} {findingTexts[finding.kind].name}
+                <Saving finding={finding} notifications={notifications} />
+              </h3>
+            )}
+            <div>
+              {finding === first && <Strip report={report} alert={alert} />}
+              {finding === first && <StripAxis report={report} />}
+              <p>{findingTexts[finding.kind].rule}</p>
+              {/* Noise that is new may be a real fault. */}
+              {finding === first && burden && previous !== undefined && notifications >= 2 * previous && (
+                <mark>{t`Notifications have risen from ${previous} to ${notifications} since the previous period, so look for a cause first.`}</mark>
+              )}
+              <Culprits finding={finding} />
+            </div>
+            <div>
+              <Change finding={finding} />
+              <TradeOff report={report} finding={finding} />
+              {finding.saved === undefined && !finding.objection && !isRunning && (
+                <p className="quiet">
+                  {t`Not replayed. Select only this alert, or a shorter period.`}{' '}
+                  <Button
+                    onClick={() => onPick(String(new Matcher('=', 'alertname', alertname)))}
+                  >{t`Replay this alert`}</Button>
+                </p>
+              )}
+            </div>
+          </div>
+        ))}
+      </TitledCard>
+    </article>
   )
 }
 
@@ -86,8 +104,8 @@ function Culprits({ finding: { culprits, rule } }: { readonly finding: WireFindi
   const worst = alerts.map(({ name, notifications }) => t`${name} (${notifications} sent)`)
   const names = [...worst, ...(count > alerts.length ? [moreText(count - alerts.length)] : [])].join(', ')
   return (
-    <p>
-      <strong>{t`It comes from ${names}.`}</strong>{' '}
+    <p className="quiet">
+      {t`It comes from ${names}.`}{' '}
       {rule !== undefined &&
         count === alerts.length &&
         t`Look for the cause there first, because changing the rule also affects all its other alerts.`}
@@ -105,7 +123,7 @@ function Change({ finding: { kind, rule, routes, objection } }: { readonly findi
   const canTry = routes.length > 0 && routes.every(({ part }) => part === undefined)
   const search = { line: routes.map(({ line }) => String(line)), yaml: routes.map(({ yaml }) => yaml) }
   return (
-    <div>
+    <>
       {rule !== undefined && (
         <Lines
           caption={t`Add this to the alerting rule. If the rule already has this key, increase its value by this amount:`}
@@ -115,8 +133,12 @@ function Change({ finding: { kind, rule, routes, objection } }: { readonly findi
       {routes.map((edit) => (
         <Lines key={`${edit.part} ${edit.line}`} caption={captionOf(edit)} text={edit.paste?.lines ?? edit.yaml} />
       ))}
-      {canTry && <Link to="/simulation" search={search} className={buttonClass()}>{t`Try`}</Link>}
-    </div>
+      {canTry && (
+        <p>
+          <Link to="/simulation" search={search} className={buttonClass()}>{t`Try`}</Link>
+        </p>
+      )}
+    </>
   )
 }
 
@@ -134,9 +156,9 @@ function captionOf({ paste, ...edit }: WireRouteEdit): string {
 function Lines({ caption, text }: { readonly caption: string; readonly text: string }) {
   return (
     <>
-      <p className="quiet">{caption}</p>
+      <p>{caption}</p>
       <div className={classes.lines}>
-        <pre className="mono">{text}</pre>
+        <CardCode wraps>{text}</CardCode>
         <CopyButton text={() => text}>{t`Copy`}</CopyButton>
       </div>
     </>

@@ -8,21 +8,29 @@ import { findingTexts } from './finding-texts.ts'
 import { HistoryLink } from './history-link.tsx'
 import classes from './report-page.module.css'
 
-interface AdviceOutcomeProps {
+interface OutcomeProps {
   readonly report: WireReport
   readonly finding: WireFinding
   /** Those of the alert. */
   readonly notifications: number
 }
 
-export function AdviceOutcome({ report, finding: { kind, saved, later, never }, notifications }: AdviceOutcomeProps) {
-  if (saved === undefined || later === undefined || never === undefined) return null
+/** How many notifications the change would have saved. */
+export function Saving({ finding: { saved }, notifications }: Omit<OutcomeProps, 'report'>) {
+  if (saved === undefined) return null
+  return (
+    <strong className={classes.saved}>
+      {saved === 0 ? t`One less rule to maintain` : t`Saves ${saved} of ${notifications} notifications`}
+    </strong>
+  )
+}
+
+/** What the change costs, and which alerts it would have delayed or hidden. */
+export function TradeOff({ report, finding: { kind, later, never } }: Omit<OutcomeProps, 'notifications'>) {
+  if (later === undefined || never === undefined) return null
   const delay = formatDuration(later.maxDelay ?? 0)
   return (
     <>
-      <p className={classes.saved}>
-        {saved === 0 ? t`One less rule to maintain` : t`Saves ${saved} of ${notifications} notifications`}
-      </p>
       <p>{findingTexts[kind].price}</p>
       {later.count + never.count === 0 && <p className="quiet">{t`No alerts would have been delayed or missed.`}</p>}
       <Affected

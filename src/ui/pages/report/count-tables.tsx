@@ -3,6 +3,8 @@
 import { t } from '@lingui/core/macro'
 import type { ReactNode } from 'react'
 import type { WireReport, WireReportCounts } from '../../../features/report/schema.ts'
+import { CardTable } from '../../components/card/card-table.tsx'
+import { TitledCard } from '../../components/card/titled-card.tsx'
 import { formatAge } from '../../components/time/format-time.ts'
 import { HistoryLink } from './history-link.tsx'
 import { Strip, StripAxis } from './report-charts.tsx'
@@ -15,7 +17,11 @@ export function CountTables({ report }: { readonly report: WireReport }) {
   if (report.alertCount === 0) return null
   return (
     <>
-      <Table title={t`By alert`} axis={<StripAxis report={report} />}>
+      <Table
+        title={t`By alert`}
+        note={more > 0 && t`And ${more} more: use the filter, or the export.`}
+        axis={<StripAxis report={report} />}
+      >
         {report.alerts.slice(0, maxAlerts).map((alert) => (
           <Row
             key={alert.alertname}
@@ -28,7 +34,6 @@ export function CountTables({ report }: { readonly report: WireReport }) {
           </Row>
         ))}
       </Table>
-      {more > 0 && <p className="quiet">{t`And ${more} more: use the filter, or the export.`}</p>}
       <Table title={t`By receiver`}>
         {report.receivers.map((counts) => (
           <Row key={counts.receiver} report={report} counts={counts} view={{ receiver: counts.receiver }} />
@@ -38,15 +43,14 @@ export function CountTables({ report }: { readonly report: WireReport }) {
   )
 }
 
-function Table({
-  title,
-  axis,
-  children,
-}: {
+interface TableProps {
   readonly title: string
+  readonly note?: ReactNode
   readonly axis?: ReactNode
   readonly children: ReactNode
-}) {
+}
+
+function Table({ title, note, axis, children }: TableProps) {
   const columns = [
     t`Name`,
     t`Caused`,
@@ -62,25 +66,11 @@ function Table({
     t`Answered after`,
   ]
   return (
-    <section>
-      <h2>{title}</h2>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a table that scrolls must be reachable with the keyboard */}
-      <div className={classes.table} tabIndex={0}>
-        <table className="figures" aria-label={title}>
-          <thead>
-            <tr>
-              {columns.map((name) => (
-                <th key={name} scope="col">
-                  {name}
-                </th>
-              ))}
-              <td>{axis}</td>
-            </tr>
-          </thead>
-          <tbody>{children}</tbody>
-        </table>
-      </div>
-    </section>
+    <TitledCard title={title} note={note}>
+      <CardTable label={title} columns={columns} corner={axis ?? ''} hasFigures>
+        {children}
+      </CardTable>
+    </TitledCard>
   )
 }
 

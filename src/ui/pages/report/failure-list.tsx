@@ -4,44 +4,48 @@ import { plural, t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import type { WireReport } from '../../../features/report/schema.ts'
 import { targetLabel } from '../../../model/integration-name.ts'
+import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
+import { useFirstRows } from '../../components/card/use-first-rows.tsx'
 import { ShortTime } from '../../components/time/times.tsx'
 import { HistoryLink } from './history-link.tsx'
 
 export function FailureList({ report }: { readonly report: WireReport }) {
-  if (report.failures.length === 0) return null
+  const { failures } = report
+  const [shown, more] = useFirstRows(
+    failures.toSorted((a, b) => b.missed.count - a.missed.count),
+    5,
+  )
+  if (failures.length === 0) return null
   return (
-    <section>
-      <h2>{t`Failed deliveries`}</h2>
-      <ul>
-        {report.failures.map(
-          ({ receiver, integration, attempts, accepted, lastAt, lastError, failingSince, missed }) => (
-            <li key={`${receiver} ${integration}`}>
-              <HistoryLink period={report} view={{ receiver, topic: 'failures' }}>
-                {targetLabel(receiver, integration)}
-              </HistoryLink>{' '}
-              {failingSince !== undefined && (
-                <mark>
-                  <Trans>
-                    Nothing has arrived since <ShortTime at={failingSince} />.
-                  </Trans>
-                </mark>
-              )}{' '}
-              {t`Failed attempts: ${attempts}. Accepted notifications: ${accepted}.`}
-              {missed.count > 0 && (
-                <p>
-                  <mark>
-                    {plural(missed.count, { one: '# alert reached no one:', other: '# alerts reached no one:' })}
-                  </mark>{' '}
-                  {missed.alerts.map(({ name }) => name).join('; ')}
-                </p>
-              )}
-              <p className="quiet">
-                <ShortTime at={lastAt} /> {lastError}
-              </p>
-            </li>
-          ),
-        )}
-      </ul>
-    </section>
+    <TitledCard
+      title={t`Failed deliveries`}
+      severity={failures.some(({ missed }) => missed.count > 0) ? 'critical' : 'warning'}
+    >
+      {shown.map(({ receiver, integration, attempts, accepted, lastAt, lastError, failingSince, missed }) => (
+        <details key={`${receiver} ${integration}`} className={cardRow}>
+          <summary>
+            <strong>{targetLabel(receiver, integration)}</strong>{' '}
+            {missed.count > 0 && (
+              <mark>{plural(missed.count, { one: '# alert reached no one', other: '# alerts reached no one' })}</mark>
+            )}{' '}
+            {failingSince !== undefined && (
+              <Trans>
+                Nothing has arrived since <ShortTime at={failingSince} />.
+              </Trans>
+            )}{' '}
+            <span className="quiet">{t`Failed attempts: ${attempts}. Accepted notifications: ${accepted}.`}</span>
+          </summary>
+          <p>{missed.alerts.map(({ name }) => name).join('; ')}</p>
+          <p className="quiet">
+            <ShortTime at={lastAt} /> {lastError}{' '}
+            <HistoryLink
+              period={report}
+              view={{ receiver, topic: 'failures' }}
+            >{t`History of ${receiver}`}</HistoryLink>
+          </p>
+        </details>
+      ))}
+      {more}
+    </TitledCard>
   )
 }

@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro'
 import type { WireReport, WireReportedAlert } from '../../../features/report/schema.ts'
 import { hour } from '../../../model/time/instant.ts'
+import card from '../../components/card/card.module.css'
 import { language } from '../../i18n/language.ts'
 import { HistoryLink } from './history-link.tsx'
 import classes from './report-charts.module.css'
@@ -25,9 +26,9 @@ export function DayChart({ report: { days, total, timeZone } }: { readonly repor
   const max = Math.max(1, ...days.flatMap(({ notifications, previous }) => [notifications, hasPrevious ? previous : 0]))
   const step = Math.ceil(days.length / maxLabelledDays)
   return (
-    <figure className={classes.chart}>
-      <figcaption>
-        {hasPrevious ? t`Notifications by day; left bars: the previous period` : t`Notifications by day`}
+    <figure className={`${card.box} ${classes.chart}`}>
+      <figcaption className={classes.ends}>
+        <strong>{t`Notifications by day`}</strong> {hasPrevious && t`grey: the previous period`}
       </figcaption>
       <div className={classes.days}>
         <div className={classes.scale} aria-hidden>
@@ -65,9 +66,9 @@ export function WeekChart({ report: { hours } }: { readonly report: WireReport }
   const max = Math.max(...hours.map(({ notifications }) => notifications))
   const shadeOf = (count: number) => ({ opacity: 0.2 + (0.8 * count) / max })
   return (
-    <figure className={classes.chart}>
+    <figure className={`${card.box} ${classes.chart}`}>
       <figcaption className={classes.ends}>
-        {t`By hour of the week`}
+        <strong>{t`By hour of the week`}</strong>
         {max > 0 && (
           <span className={classes.legend}>
             {[...new Set([1, Math.ceil(max / 2), max])].map((count) => (

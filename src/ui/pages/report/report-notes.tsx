@@ -1,16 +1,30 @@
-// What the report does not know, and what no alert has used.
+// The end of the report: what no alert has used, how the report counts, and what it does not know.
 
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireReport } from '../../../features/report/schema.ts'
+import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { formatDuration } from '../../components/time/format-time.ts'
 import { ShortTime } from '../../components/time/times.tsx'
 import { readHistoryView, writeHistoryView } from '../history/model/history-view.ts'
+import classes from './report-page.module.css'
 
-/** More gaps are folded, so that they do not push the advice away. */
+/** More gaps are folded. */
 const maxOpenGaps = 3
 
-export function Gaps({ report: { gaps } }: { readonly report: WireReport }) {
+export function MethodNotes({ report }: { readonly report: WireReport }) {
+  return (
+    <div className={`quiet ${classes.notes}`}>
+      <p>{t`Savings and trade-offs come from replaying this period with each change. Resolved notifications are included, and nothing here changes your configuration. Each strip shows when the alert fired, with its notifications above.`}</p>
+      {report.heartbeats.map(({ alertname, notifications: count }) => (
+        <p key={alertname}>{t`Counted separately: ${count} for the heartbeat ${alertname}`}</p>
+      ))}
+      <Gaps report={report} />
+    </div>
+  )
+}
+
+function Gaps({ report: { gaps } }: { readonly report: WireReport }) {
   if (gaps.length === 0) return null
   const causes = {
     'no history': t`the history does not go back that far`,
@@ -19,7 +33,7 @@ export function Gaps({ report: { gaps } }: { readonly report: WireReport }) {
     dropped: t`entries were dropped`,
   }
   return (
-    <details className="quiet" open={gaps.length <= maxOpenGaps}>
+    <details open={gaps.length <= maxOpenGaps}>
       <summary>{t`Periods not counted`}</summary>
       <ul>
         {gaps.map(({ cause, from, to }) => (
@@ -36,37 +50,34 @@ export function Unused({ report }: { readonly report: WireReport }) {
   const { routes, receivers, silences } = report.unused
   if (routes.length + receivers.length + silences.length === 0) return null
   return (
-    <section>
-      <h2>{t`Unused in this period`}</h2>
-      <ul>
-        {routes.map(({ part, line, matchers, receiver }) => (
-          <li key={`${part} ${line} ${matchers}`}>
-            {t`Route`}{' '}
-            <Link to="/routes" className="mono">
-              {matchers}
-            </Link>{' '}
-            → {receiver}
-          </li>
-        ))}
-        {receivers.map((name) => (
-          <li key={name}>
-            {t`Receiver`} <strong>{name}</strong>
-          </li>
-        ))}
-        {/* The history has a silence for longer than the server. */}
-        {silences.map(({ id, matchers }) => (
-          <li key={id}>
-            {t`Silence`}{' '}
-            <Link
-              to="/history"
-              search={writeHistoryView({ ...readHistoryView({}), topic: 'silences', search: id, range: 'all' })}
-              className="mono"
-            >
-              {matchers}
-            </Link>
-          </li>
-        ))}
-      </ul>
-    </section>
+    <TitledCard title={t`Unused in this period`}>
+      {routes.map(({ part, line, matchers, receiver }) => (
+        <div className={cardRow} key={`${part} ${line} ${matchers}`}>
+          {t`Route`}{' '}
+          <Link to="/routes" className="mono">
+            {matchers}
+          </Link>{' '}
+          → {receiver}
+        </div>
+      ))}
+      {receivers.map((name) => (
+        <div className={cardRow} key={name}>
+          {t`Receiver`} <strong>{name}</strong>
+        </div>
+      ))}
+      {/* The history has a silence for longer than the server. */}
+      {silences.map(({ id, matchers }) => (
+        <div className={cardRow} key={id}>
+          {t`Silence`}{' '}
+          <Link
+            to="/history"
+            search={writeHistoryView({ ...readHistoryView({}), topic: 'silences', search: id, range: 'all' })}
+            className="mono"
+          >
+            {matchers}
+          </Link>
+        </div>
+      ))}
+    </TitledCard>
   )
 }

@@ -7,11 +7,14 @@ import { reportCsv } from '../../../features/report/report-csv.ts'
 import type { WireReport } from '../../../features/report/schema.ts'
 import { useGroups, useReceiverRecords } from '../../api/queries.ts'
 import { buttonClass } from '../../components/button/button.tsx'
+import card from '../../components/card/card.module.css'
 import { SelectField } from '../../components/field/select-field.tsx'
 import { FilterBar } from '../../components/filter-bar/filter-bar.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
+import toolbar from '../../components/frame/toolbar.module.css'
 import { formatFilters, matchersOf } from '../../filter/chip.ts'
 import { LabelVocabulary } from '../../filter/vocabulary.ts'
+import { formatNumber } from '../../i18n/formats.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import type { SearchParams } from '../../url-search.ts'
@@ -22,7 +25,7 @@ import { AdviceList } from './advice-list.tsx'
 import { CountTables } from './count-tables.tsx'
 import { FailureList } from './failure-list.tsx'
 import { DayChart, WeekChart } from './report-charts.tsx'
-import { Gaps, Unused } from './report-notes.tsx'
+import { MethodNotes, Unused } from './report-notes.tsx'
 import classes from './report-page.module.css'
 import { useReport } from './use-report.ts'
 
@@ -59,13 +62,15 @@ export function ReportPage() {
     <>
       <PageTitle isHidden>{t`Noise report`}</PageTitle>
       <HistoryTabs params={params} />
-      <FilterBar
-        label={t`Filter by labels`}
-        chips={chips}
-        vocabulary={vocabulary}
-        onChange={(next) => change({ filter: formatFilters(next) })}
-      />
-      <div className={classes.actions}>
+      <div className={`${card.ground} ${toolbar.toolbar}`} data-toolbar>
+        <div className={toolbar.filter}>
+          <FilterBar
+            label={t`Filter by labels`}
+            chips={chips}
+            vocabulary={vocabulary}
+            onChange={(next) => change({ filter: formatFilters(next) })}
+          />
+        </div>
         <SelectField
           label={t`Receiver`}
           value={receiver}
@@ -97,7 +102,6 @@ export function ReportPage() {
             <DayChart report={report} />
             <WeekChart report={report} />
           </div>
-          <Gaps report={report} />
           <AdviceList
             report={report}
             isRunning={isRunning}
@@ -105,6 +109,7 @@ export function ReportPage() {
           />
           <CountTables report={report} />
           <Unused report={report} />
+          <MethodNotes report={report} />
         </div>
       )}
     </>
@@ -113,23 +118,28 @@ export function ReportPage() {
 
 function Headline({ report }: { readonly report: WireReport }) {
   const { notifications, previous, wakings, weekend } = report.total
+  const before =
+    previous === undefined ? t`The history does not cover the previous period.` : t`${previous} in the previous period`
+  const figures = [
+    [notifications, plural(notifications, { one: 'notification', other: 'notifications' }), before],
+    [
+      wakings,
+      plural(wakings, { one: 'night-time wake-up', other: 'night-time wake-ups' }),
+      `22:00–07:00, ${report.timeZone}`,
+    ],
+    [weekend, t`on weekends`, ''],
+  ] as const
   return (
-    <header>
-      <h2>{plural(notifications, { one: '# notification', other: '# notifications' })}</h2>
-      <p>
-        {previous === undefined
-          ? t`The history does not cover the previous period.`
-          : t`${previous} in the previous period`}
-      </p>
-      <p>{t`${weekend} on weekends`}</p>
-      <p>
-        {plural(wakings, { one: '# night-time wake-up (22:00–07:00)', other: '# night-time wake-ups (22:00–07:00)' })}
-      </p>
-      {report.heartbeats.map(({ alertname, notifications: count }) => (
-        <p key={alertname} className="quiet">{t`Counted separately: ${count} for the heartbeat ${alertname}`}</p>
+    <div className={card.box}>
+      {figures.map(([count, name, note]) => (
+        <p key={name} className={classes.figure}>
+          <strong>{formatNumber(count)}</strong>{' '}
+          <span>
+            {name} <small className="quiet">{note}</small>
+          </span>
+        </p>
       ))}
-      <p className="quiet">{report.timeZone}</p>
-    </header>
+    </div>
   )
 }
 

@@ -94,12 +94,14 @@ test.each([
   await upload(page, dropping('db'))
   await button(page, 'Simulate').click()
   await page.getByText('33 % fewer notifications: 2 instead of 3.').waitFor()
-  const alerts = async (name: string) => (await page.getByRole('list', { name }).locator('code').allInnerTexts()).sort()
-  expect(await alerts('no receiver')).toEqual([
-    '{alertname="<b>Lag</b>", team="db"}',
-    '{alertname="DiskFull", team="db"}',
+  const card = (name: string) => page.locator('section', { has: page.getByRole('heading', { name }) })
+  const rows = async (name: string) =>
+    (await card(name).locator('div:has(> details)').allInnerTexts()).map((text) => text.replace(/\s+/g, ' ')).sort()
+  expect(await rows('2 alerts would have reached no receiver')).toEqual([
+    '<b>Lag</b> team=db on-call → no one',
+    'DiskFull team=db on-call → no one',
   ])
-  expect(await alerts('Additional alerts')).toEqual(['{alertname="SlowPages", team="web"}'])
+  expect(await rows('1 more alert would have been sent')).toEqual(['SlowPages team=web → on-call'])
   expect(await page.getByRole('row', { name: 'on-call' }).getByRole('cell').allInnerTexts()).toEqual([
     '3',
     '2',
@@ -111,6 +113,41 @@ test.each([
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
   expect(sink.arrivals).toHaveLength(3)
   expect(opened.complaints).toEqual([])
+})
+
+test('a count of the first hundred alerts is not shown as their total', async () => {
+  await using opened = await fixture.open('/simulation')
+  const { page } = opened
+  const at = new Date().toISOString()
+  const none = { count: 0, alerts: [] }
+  const alerts = Array.from({ length: 100 }, (_, index) => ({
+    labels: { alertname: 'Down', instance: `db-${index}` },
+    at,
+    receivers: ['on-call'],
+  }))
+  const result = {
+    from: at,
+    to: at,
+    events: 250,
+    total: { sent: 1, simulated: 0, removed: 1, added: 0, moved: 0 },
+    noLongerNotified: { count: 250, alerts },
+    newlyNotified: none,
+    rerouted: none,
+    receivers: [],
+    hours: [],
+    escalations: [],
+    failures: [],
+    caveats: ['overrides'],
+  }
+  await page.route(/\/v1\/simulation\?/, (route) =>
+    route.fulfill({ contentType: 'application/jsonl', body: `${JSON.stringify({ result })}\n` }),
+  )
+  await button(page, 'Simulate').click()
+  await page
+    .getByRole('heading', { name: '250 alerts would have reached no receiver Only the first 100 are listed.' })
+    .waitFor()
+  await page.getByText('at least 100 alerts: db-0, db-1, db-2').waitFor()
+  await page.getByText('Overrides are not replayed').waitFor()
 })
 
 test('a long simulation shows its progress, and can be cancelled', async () => {

@@ -89,7 +89,10 @@ export const WireSimulation = w.component('Simulation', 'How what a configuratio
   rerouted: w.about(WireAffectedAlerts, 'Alerts of which other receivers would have been notified than were.'),
   escalations: w.about(w.list(w.object({ receiver: w.text, count: w.number })), 'How often alerts of a group would have been escalated, for each receiver of a step.'),
   failures: w.about(w.list(WireComposeFailure), 'The integrations whose messages cannot be composed, mostly because of a template.'),
-  caveats: w.about(w.list(v.picklist(['config changed', 'receivers failed', 'cluster', 'older alerts'])), 'What may cause differences that the configuration does not cause.'),
+  caveats: w.about(
+    w.list(v.picklist(['config changed', 'receivers failed', 'cluster', 'older alerts', 'overrides'])),
+    'What may cause differences that the configuration does not cause.',
+  ),
 })
 export type WireSimulation = w.Json<typeof WireSimulation>
 

@@ -143,6 +143,34 @@ describe('under its own configuration, nothing differs from the history', () => 
   })
 })
 
+describe('overrides are not replayed', () => {
+  const rotations = [{ from: '2026-01-05 12:00', every: '30d', receivers: ['a', 'b'] }]
+  const own = config({
+    route: { ...defaultTimings, receiver: 'primary' },
+    receivers: [{ name: 'primary', rota: { rotations } }, webhook('a'), webhook('b')],
+  })
+  /** The override is entered on 5 January, and an alert fires on the 9th. */
+  const historyWith = async (from: string, to: string) => {
+    const body = { receiver: 'a', by: 'b', createdBy: 'b', startsAt: `${from}T00:00:00Z`, endsAt: `${to}T00:00:00Z` }
+    const override = { call: { method: 'POST', path: '/api/tocsin/v1/overrides', body } } as const
+    const steps = [at(0, post('Early'), override), at(4 * 86_400, post(lasting('A')))]
+    return (await record({ config: own, steps, until: 4 * 86_400 + 600 })).history
+  }
+
+  test('and a note says so, even if the override was entered days before', async () => {
+    const history = await historyWith('2026-01-09', '2026-01-10')
+    expect(await resultOf(history, own, '--last=1h')).toMatchObject({ rerouted: { count: 1 }, caveats: ['overrides'] })
+    expect((await simulate(history, own, '--last=1h')).output).toMatch(/^Note: .*Overrides are not replayed/m)
+  })
+
+  test.each([
+    ['2026-01-06', '2026-01-07'],
+    ['2026-01-20', '2026-01-21'],
+  ])('but one from %s to %s is outside the period', async (from, to) => {
+    expect((await resultOf(await historyWith(from, to), own, '--last=1h')).caveats).toEqual([])
+  })
+})
+
 describe('under another configuration', async () => {
   const dropping = (name: string, { route, receivers = [] }: ConfigParts = {}) =>
     config({

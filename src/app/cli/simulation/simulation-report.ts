@@ -20,6 +20,8 @@ const caveats = {
   cluster:
     'Notifications sent by other replicas while this one was down or disconnected are not in this history, and count as added.',
   'older alerts': 'Some alerts were already firing before the replayed period. Their notification times may differ.',
+  overrides:
+    'A member of a rota covered for another. Overrides are not replayed, so such swaps may appear as differences.',
 }
 
 /** The summary, and then the differences from the most to the least important. */

@@ -24,6 +24,7 @@ export const inputKinds: readonly HistoryKind[] = [
   'silence changed',
   'silence expired',
 ]
+const overrideKinds: readonly HistoryKind[] = ['override created', 'override removed']
 const otherKinds: readonly HistoryKind[] = [
   'notification sent',
   'attempt failed',
@@ -56,6 +57,8 @@ export interface ReplayEntries {
   readonly initial: readonly ReplayEntry[]
   /** In the order in which they happened. */
   readonly entries: readonly ReplayEntry[]
+  /** The periods in which a member of a rota has replaced another. A replay does not repeat that. */
+  readonly overrides: readonly Pick<ReplayEntry, 'startsAt' | 'endsAt'>[]
 }
 
 /** Rejects with an UnusableHistoryError if the history has nothing up to `to`. */
@@ -67,10 +70,12 @@ export async function readEntries(
   const entries: ReplayEntry[] = []
   const changed = new Set<string>()
   let oldest = history.start ?? Number.POSITIVE_INFINITY
-  for await (const entry of history.entries({ kinds: [...inputKinds, ...otherKinds], from, to })) {
+  const overrides: WireHistoryEntry[] = []
+  for await (const entry of history.entries({ kinds: [...inputKinds, ...otherKinds, ...overrideKinds], from, to })) {
     onEntry()
-    // A replay does not repeat what has caused a notice.
-    if (pathOfKey(entry.groupKey).kind === 'notice') continue
+    if (overrideKinds.includes(entry.kind)) overrides.push(entry)
+    // A replay repeats neither overrides, nor what has caused a notice.
+    if (overrideKinds.includes(entry.kind) || pathOfKey(entry.groupKey).kind === 'notice') continue
     const compacted = compact(entry, labelSets)
     entries.push(compacted)
     oldest = Math.min(oldest, compacted.at)
@@ -78,8 +83,12 @@ export async function readEntries(
   }
   const initial: ReplayEntry[] = []
   const known = new Set<string>()
-  for await (const entry of history.entries({ kinds: inputKinds, from: 0, to: from - 1 })) {
+  for await (const entry of history.entries({ kinds: [...inputKinds, ...overrideKinds], from: 0, to: from - 1 })) {
     onEntry()
+    if (overrideKinds.includes(entry.kind)) {
+      overrides.push(entry)
+      continue
+    }
     oldest = Date.parse(entry.at)
     if (lastsBeyond(entry, from) && !known.has(subjectOf(entry))) initial.push(compact(entry, labelSets))
     known.add(subjectOf(entry))
@@ -100,7 +109,23 @@ export async function readEntries(
   // An expiry is recorded later than it happens, but it takes effect before everything else in its millisecond.
   const rank = ({ kind }: ReplayEntry): number => (kind === 'alert expired' ? 0 : 1)
   entries.reverse().sort((a, b) => a.at - b.at || rank(a) - rank(b))
-  return { start: Math.max(from, oldest), initial: [...initial, ...inferAlerts(entries, known)], entries }
+  return {
+    start: Math.max(from, oldest),
+    initial: [...initial, ...inferAlerts(entries, known)],
+    entries,
+    overrides: periodsOf(overrides),
+  }
+}
+
+/** The newest entry of each override decides. If that is its removal, the override has ended then. */
+function periodsOf(newestFirst: readonly WireHistoryEntry[]): ReplayEntries['overrides'] {
+  const byOverride = new Map(
+    newestFirst.toReversed().map((each) => [[each.receiver, each.replacedBy, each.startsAt, each.endsAt].join(), each]),
+  )
+  return Array.from(byOverride.values(), (entry) => ({
+    startsAt: Date.parse(entry.startsAt ?? entry.at),
+    endsAt: Math.min(endOf(entry), entry.kind === 'override removed' ? Date.parse(entry.at) : never),
+  }))
 }
 
 function lastsBeyond(entry: WireHistoryEntry, time: Instant): boolean {

@@ -72,6 +72,10 @@ export async function simulateHistory({
   // If the simulation was stopped during the warm-up, that is all there is to show.
   const from = to < range.from ? start : Math.max(range.from, start)
   const compared = entries.entries.filter(({ at }) => at >= from && at <= to)
+  // An override during the warm-up counts too, because its member may get a resolution later.
+  const hasOverrides = entries.overrides.some(
+    ({ startsAt, endsAt }) => Math.max(startsAt, start) < Math.min(endsAt, to),
+  )
   return {
     from: isoTime(from),
     to: isoTime(to),
@@ -88,6 +92,7 @@ export async function simulateHistory({
       ...(compared.some(({ kind }) => kind.endsWith(' failed')) ? (['receivers failed'] as const) : []),
       ...(history.isClustered === true ? (['cluster'] as const) : []),
       ...(recording.hasOlderAlerts ? (['older alerts'] as const) : []),
+      ...(hasOverrides ? (['overrides'] as const) : []),
     ],
   }
 }

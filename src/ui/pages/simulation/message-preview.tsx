@@ -24,7 +24,7 @@ export function MessagePreview({ yaml }: { readonly yaml: string }) {
     yaml,
   )
   const problem = failure !== undefined && (
-    <p role="alert" className={classes.problem}>
+    <p role="alert" className={`critical-text ${classes.problem}`}>
       {failure}
     </p>
   )
@@ -65,11 +65,11 @@ export function MessagePreview({ yaml }: { readonly yaml: string }) {
       </p>
       {names !== '' && (
         <p
-          className={classes.problem}
+          className={`critical-text ${classes.problem}`}
         >{t`The templates use fields that none of this receiver's alerts have: ${names}`}</p>
       )}
       {preview.hints.map((hint) => (
-        <p key={hint} className={classes.problem}>
+        <p key={hint} className={`critical-text ${classes.problem}`}>
           {hint}
         </p>
       ))}
@@ -91,7 +91,7 @@ function Message({ integration, fields, error }: WirePreviewMessage) {
   return (
     <article className={classes.message} aria-label={integrationLabel(parseIntegrationName(integration))}>
       <h3>{integrationLabel(parseIntegrationName(integration))}</h3>
-      {error !== undefined && <p className={classes.problem}>{error}</p>}
+      {error !== undefined && <p className={`critical-text ${classes.problem}`}>{error}</p>}
       {isMail && <MailView subject={read('subject')} html={read('html')} text={read('text')} />}
       {!isMail && (
         <div className={classes.bubble}>

@@ -14,8 +14,12 @@ import type {
 import { day, hour } from '../../../model/time/instant.ts'
 import { ApiError } from '../../api/client.ts'
 import { Button } from '../../components/button/button.tsx'
+import card from '../../components/card/card.module.css'
+import { cardBody, cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { SelectField } from '../../components/field/select-field.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
+import tabs from '../../components/frame/tabs.module.css'
+import toolbar from '../../components/frame/toolbar.module.css'
 import { useServices } from '../../services.tsx'
 import type { SearchParams } from '../../url-search.ts'
 import { RouteTree } from '../routes/route-tree.tsx'
@@ -74,10 +78,7 @@ function SimulationForm({
   const [tab, setTab] = useState<string | number>('routing')
   const { answer, failure } = useAnswerTo<WireConfigCheck>('api/tocsin/v1/simulation/check', text)
   const { problems, routes } = (failure === undefined && answer) || {}
-  const tree = useMemo(
-    () => routes && <RouteTree root={toRoutingTable(routes).root} matched={undefined} counts={undefined} />,
-    [routes],
-  )
+  const tree = useMemo(() => routes && <RouteTree root={toRoutingTable(routes).root} />, [routes])
   const { state, start, cancel } = useSimulation()
   const isRunning = state !== undefined && 'progress' in state
   const hasErrors = problems !== undefined && routes === undefined
@@ -93,9 +94,7 @@ function SimulationForm({
 
   return (
     <>
-      <p className="quiet">{t`This is a copy of the running configuration, without its secrets and comments. Nothing here is saved, loaded or sent to receivers.`}</p>
-      {hasAdvice && <p>{t`The report's change has been applied to this copy.`}</p>}
-      <div className={classes.toolbar} data-toolbar>
+      <div className={`${card.ground} ${toolbar.toolbar}`} data-toolbar>
         <FileTrigger
           onSelect={(files) => void files?.[0]?.text().then((uploaded) => editor.current?.replace(uploaded))}
         >
@@ -123,44 +122,58 @@ function SimulationForm({
         {isRunning && <Progress {...state.progress} />}
       </div>
       <div className={classes.columns}>
-        <ConfigEditor ref={editor} initialText={initialText} schema={schema} onChange={setText} problems={problems} />
+        <TitledCard title={t`Configuration`}>
+          <div className={cardBody}>
+            <small className="quiet">{t`This is a copy of the running configuration, without its secrets and comments. Nothing here is saved, loaded or sent to receivers.`}</small>
+            {hasAdvice && <p>{t`The report's change has been applied to this copy.`}</p>}
+            <ConfigEditor
+              ref={editor}
+              initialText={initialText}
+              schema={schema}
+              onChange={setText}
+              problems={problems}
+            />
+          </div>
+        </TitledCard>
         <Tabs selectedKey={tab} onSelectionChange={setTab}>
-          <TabList aria-label={t`Try a configuration`} className={classes.tabs ?? ''}>
+          <TabList aria-label={t`Try a configuration`} className={tabs.tabs ?? ''}>
             <Tab id="routing">{t`Routing`}</Tab>
             <Tab id="messages">{t`Messages`}</Tab>
           </TabList>
-          <TabPanel id="messages">
+          <TabPanel id="messages" className={`${card.box} ${classes.messages}`}>
             <MessagePreview yaml={text} />
           </TabPanel>
           <TabPanel id="routing">
-            <section aria-label={t`Difference`}>
-              <h2>{t`Difference`}</h2>
-              {(state === undefined || isRunning) && (
-                <p className="quiet">{t`A simulation compares what this configuration would have sent with what was sent.`}</p>
-              )}
-              {state !== undefined && 'error' in state && (
-                <p role="alert" className={classes.failure}>
-                  {state.error}
-                </p>
-              )}
-              {state !== undefined && 'result' in state && (
-                <SimulationResult result={state.result} isOutdated={state.yaml !== text} />
-              )}
-            </section>
-            <section>
-              <h2>{t`Routes`}</h2>
-              {failure !== undefined && (
-                <p role="alert" className={classes.failure}>
-                  {failure}
-                </p>
-              )}
-              {hasErrors && <p className="quiet">{t`Fix the errors to see the routes.`}</p>}
+            {state !== undefined && 'result' in state ? (
+              <SimulationResult result={state.result} isOutdated={state.yaml !== text} />
+            ) : (
+              <TitledCard title={t`Difference`}>
+                {state !== undefined && 'error' in state ? (
+                  <Failure text={state.error} />
+                ) : (
+                  <p
+                    className={`quiet ${cardRow}`}
+                  >{t`A simulation compares what this configuration would have sent with what was sent.`}</p>
+                )}
+              </TitledCard>
+            )}
+            <TitledCard title={t`Routes`}>
+              {failure !== undefined && <Failure text={failure} />}
+              {hasErrors && <p className={`quiet ${cardRow}`}>{t`Fix the errors to see the routes.`}</p>}
               {tree}
-            </section>
+            </TitledCard>
           </TabPanel>
         </Tabs>
       </div>
     </>
+  )
+}
+
+function Failure({ text }: { readonly text: string }) {
+  return (
+    <p role="alert" className={`${cardRow} ${classes.failure}`}>
+      {text}
+    </p>
   )
 }
 

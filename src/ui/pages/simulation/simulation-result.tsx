@@ -1,18 +1,23 @@
-// How the notifications of a simulation differ from those that were sent, from the most to the least important
-// difference.
+// How the notifications of a simulation differ from those that were sent: the verdict with the table of receivers, and
+// then the alerts, from the most to the least important difference.
 
 import { plural, t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import type { ReactNode } from 'react'
 import type { WireAffectedAlerts, WireNotificationCounts, WireSimulation } from '../../../features/simulation/schema.ts'
 import { targetLabel } from '../../../model/integration-name.ts'
-import { LabelSet } from '../../../model/labels/label-set.ts'
+import { AlertsRow } from '../../alerts/alerts-row.tsx'
+import { CardTable } from '../../components/card/card-table.tsx'
+import { cardBody, cardRow, TitledCard } from '../../components/card/titled-card.tsx'
+import { useFirstRows } from '../../components/card/use-first-rows.tsx'
 import { ExactTime, ShortTime } from '../../components/time/times.tsx'
+import { labelOf } from '../../filter/labels.ts'
 import { formatNumber } from '../../i18n/formats.ts'
-import classes from './simulation-result.module.css'
+import { alertCountText } from '../../i18n/terms.ts'
+import classes from './simulation-page.module.css'
 
-/** Longer lists and tables are closed at first. */
-const maxOpenRows = 12
+/** Longer lists and tables show only some of their rows at first. */
+const maxRows = 12
 
 const stops = {
   flood: t`The simulation was stopped early, because the configuration causes a flood of notifications.`,
@@ -24,6 +29,7 @@ const caveats = {
   'receivers failed': t`Receivers failed during this period. In the simulation, they accept everything immediately.`,
   cluster: t`Notifications that other replicas sent while this one was down or disconnected are not in this history, and count as added.`,
   'older alerts': t`Some alerts were already firing before the replayed period. Their notification times may differ.`,
+  overrides: t`A member of a rota covered for another. Overrides are not replayed, so such swaps may appear as differences.`,
 }
 
 export function SimulationResult({
@@ -35,61 +41,89 @@ export function SimulationResult({
 }) {
   const { from, to, events, stopped, total, receivers, hours, failures } = result
   const eventCount = plural(events, { one: '# event', other: '# events' })
-  const differs = total.added + total.removed + total.moved + failures.length > 0
+  const differs = changesOf(total) + failures.length > 0
+  const byHour = hours.map((row) => ({ ...row, key: row.at, name: <ShortTime at={row.at} /> }))
+  const verdict = differs ? summaryOf(total) : t`No difference.`
+  const { noLongerNotified, rerouted, newlyNotified } = result
+  const lost = plural(noLongerNotified.count, {
+    one: '# alert would have reached no receiver',
+    other: '# alerts would have reached no receiver',
+  })
   return (
-    <div className={classes.result}>
-      {isOutdated && <p data-severity="warning">{t`The configuration has changed since this simulation.`}</p>}
-      {stopped !== undefined && <p data-severity="critical">{stops[stopped]}</p>}
-      <p role="status">
-        <strong>{differs ? summaryOf(total) : t`No difference.`}</strong>{' '}
-        <span className="quiet">
-          <Trans>
-            Replayed {eventCount} from <ExactTime at={from} /> to <ExactTime at={to} />.
-          </Trans>
-        </span>
-      </p>
-      {result.escalations.map(({ receiver, count }) => (
-        <p key={receiver}>{t`Escalations to ${receiver}: ${count}`}</p>
-      ))}
-      {failures.map(({ receiver, integration, count, error }) => (
-        <p
-          key={`${receiver}/${integration}`}
-          data-severity="critical"
-        >{t`${targetLabel(receiver, integration)} could not render ${count} of its messages: ${error}`}</p>
-      ))}
+    <>
+      {isOutdated && <TitledCard title={t`The configuration has changed since this simulation.`} severity="warning" />}
+      <TitledCard
+        title={
+          // Without the label, the heading around a status would have no name.
+          <span className={classes.verdict} role="status" aria-label={verdict}>
+            {verdict}
+          </span>
+        }
+      >
+        <div className={cardBody}>
+          <small className="quiet">
+            <Trans>
+              Replayed {eventCount} from <ExactTime at={from} /> to <ExactTime at={to} />.
+            </Trans>
+          </small>
+          {stopped !== undefined && <strong className={classes.failure}>{stops[stopped]}</strong>}
+          {noLongerNotified.count > 0 && <strong className={classes.failure}>{lost}</strong>}
+          {failures.map(({ receiver, integration, count, error }) => (
+            <p
+              key={`${receiver}/${integration}`}
+              className={classes.failure}
+            >{t`${targetLabel(receiver, integration)} could not render ${count} of its messages: ${error}`}</p>
+          ))}
+          {differs &&
+            result.caveats.map((caveat) => (
+              <p key={caveat} className="warning-text">
+                {caveats[caveat]}
+              </p>
+            ))}
+          {result.escalations.map(({ receiver, count }) => (
+            <p key={receiver}>{t`Escalations to ${receiver}: ${count}`}</p>
+          ))}
+        </div>
+        <CountTable
+          title={t`By receiver`}
+          column={t`Receiver`}
+          rows={receivers
+            .toSorted((a, b) => changesOf(b) - changesOf(a))
+            .map((row) => ({ ...row, key: row.receiver, name: row.receiver }))}
+          shown={maxRows}
+        />
+      </TitledCard>
+      <AffectedAlerts title={lost} severity="critical" {...noLongerNotified} />
       <AffectedAlerts
-        title={t`Alerts that no receiver would have been notified of`}
-        severity="critical"
-        {...result.noLongerNotified}
-      />
-      <AffectedAlerts
-        title={t`Alerts that would have gone to other receivers`}
+        title={plural(rerouted.count, {
+          one: '# alert would have gone to other receivers',
+          other: '# alerts would have gone to other receivers',
+        })}
         severity="warning"
-        {...result.rerouted}
+        {...rerouted}
       />
       <AffectedAlerts
-        title={t`Additional alerts that a receiver would have been notified of`}
+        title={plural(newlyNotified.count, {
+          one: '# more alert would have been sent',
+          other: '# more alerts would have been sent',
+        })}
         severity="info"
-        {...result.newlyNotified}
+        {...newlyNotified}
       />
-      <CountTable
-        title={t`By receiver`}
-        column={t`Receiver`}
-        rows={receivers.map((row) => ({ ...row, key: row.receiver, name: row.receiver }))}
-      />
-      <CountTable
-        title={t`By hour`}
-        column={t`Hour`}
-        rows={hours.map((row) => ({ ...row, key: row.at, name: <ShortTime at={row.at} /> }))}
-      />
-      {differs &&
-        result.caveats.map((caveat) => (
-          <p key={caveat} className="quiet">
-            {caveats[caveat]}
-          </p>
-        ))}
-    </div>
+      {hours.length > 0 && (
+        <TitledCard title={t`By hour`}>
+          <details open={hours.length <= maxRows}>
+            <summary className={cardRow}>{plural(hours.length, { one: '# hour', other: '# hours' })}</summary>
+            <CountTable title={t`By hour`} column={t`Hour`} rows={byHour} shown={byHour.length} />
+          </details>
+        </TitledCard>
+      )}
+    </>
   )
+}
+
+function changesOf({ added, removed, moved }: WireNotificationCounts): number {
+  return added + removed + moved
 }
 
 function summaryOf({ sent, simulated }: WireNotificationCounts): string {
@@ -99,34 +133,41 @@ function summaryOf({ sent, simulated }: WireNotificationCounts): string {
   return t`${percent} % fewer notifications: ${simulated} instead of ${sent}.`
 }
 
+/** A row for each alert name and its receivers. `alerts` may have only the first of `count` alerts. */
 function AffectedAlerts({
   title,
   severity,
   count,
   alerts,
 }: WireAffectedAlerts & { readonly title: string; readonly severity: 'critical' | 'warning' | 'info' }) {
+  const alike = Map.groupBy(alerts, ({ labels, receivers, insteadOf }) =>
+    JSON.stringify([labelOf(labels, 'alertname'), receivers.toSorted(), insteadOf]),
+  )
+  const [rows, more] = useFirstRows([...alike], maxRows)
   if (count === 0) return null
-  const others = count - alerts.length
+  const isPartial = count > alerts.length
+  const countOf = ({ length }: typeof alerts): string =>
+    isPartial ? t`at least ${alertCountText(length)}` : alertCountText(length)
   return (
-    <details data-severity={severity} open={count <= maxOpenRows}>
-      <summary>
-        {title} ({formatNumber(count)})
-      </summary>
-      <ul aria-label={title}>
-        {alerts.map(({ labels, at, receivers, insteadOf }) => {
-          const text = String(LabelSet.fromRecord(labels))
-          return (
-            <li key={text}>
-              <code>{text}</code>{' '}
-              <span className="quiet">
-                {insteadOf?.join(', ')} → {receivers.join(', ')} · <ShortTime at={at} />
-              </span>
-            </li>
-          )
-        })}
-        {others > 0 && <li className="quiet">{t`and ${others} more`}</li>}
-      </ul>
-    </details>
+    <TitledCard title={title} severity={severity} note={isPartial && t`Only the first ${alerts.length} are listed.`}>
+      {rows.map(([key, own]) => {
+        const { receivers = [], insteadOf } = own[0] ?? {}
+        const [before, after] = severity === 'critical' ? [receivers, [t`no one`]] : [insteadOf, receivers]
+        return (
+          <AlertsRow
+            key={key}
+            alerts={own.map(({ labels, at }) => ({ labels, note: <ShortTime at={at} /> }))}
+            count={isPartial || own.length > 1 ? countOf(own) : undefined}
+            aside={
+              <>
+                <span className="quiet">{before?.join(', ')} →</span> {after.join(', ')}
+              </>
+            }
+          />
+        )
+      })}
+      {more}
+    </TitledCard>
   )
 }
 
@@ -135,6 +176,8 @@ interface CountTableProps {
   /** The heading of the first column. */
   readonly column: string
   readonly rows: readonly (WireNotificationCounts & { readonly key: string; readonly name: ReactNode })[]
+  /** How many rows are shown at first. */
+  readonly shown: number
 }
 
 const countColumns = [
@@ -145,35 +188,24 @@ const countColumns = [
   ['moved', t`At another time`],
 ] as const
 
-function CountTable({ title, column, rows }: CountTableProps) {
+function CountTable({ title, column, rows: all, shown }: CountTableProps) {
+  const [rows, more] = useFirstRows(all, shown)
   if (rows.length === 0) return null
   return (
-    <details open={rows.length <= maxOpenRows}>
-      <summary>{title}</summary>
-      <table className="figures" aria-label={title}>
-        <thead>
-          <tr>
-            <th scope="col">{column}</th>
-            {countColumns.map(([key, heading]) => (
-              <th key={key} scope="col">
-                {heading}
-              </th>
+    <>
+      <CardTable label={title} columns={[column, ...countColumns.map(([, heading]) => heading)]} hasFigures>
+        {rows.map((row) => (
+          <tr key={row.key}>
+            <th scope="row">{row.name}</th>
+            {countColumns.map(([key]) => (
+              <td key={key} className={row[key] === 0 ? 'quiet' : undefined}>
+                {formatNumber(row[key])}
+              </td>
             ))}
           </tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => (
-            <tr key={row.key}>
-              <th scope="row">{row.name}</th>
-              {countColumns.map(([key]) => (
-                <td key={key} className={row[key] === 0 ? 'quiet' : undefined}>
-                  {formatNumber(row[key])}
-                </td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </details>
+        ))}
+      </CardTable>
+      {more}
+    </>
   )
 }

@@ -8,6 +8,8 @@ import { failureText } from '../../api/failure-text.ts'
 import { useOperation } from '../../api/queries.ts'
 import { Button } from '../../components/button/button.tsx'
 import { CopyButton } from '../../components/button/copy-button.tsx'
+import card from '../../components/card/card.module.css'
+import { cardBody, cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { formatDate } from '../../components/time/format-time.ts'
@@ -43,7 +45,7 @@ export function OnCallPage() {
       {operation !== undefined && operation.rotas === undefined && (
         <p className="quiet">{t`No rotas are configured. Add the rota key to a receiver to see who is on call.`}</p>
       )}
-      <div className={classes.rotas}>
+      <div className={`${card.ground} ${classes.rotas}`}>
         {operation?.rotas?.map(({ name, members }) => {
           const own = shifts?.filter(({ rota }) => rota === name) ?? []
           return (
@@ -81,25 +83,26 @@ function Rota({ name, shifts, children: chart }: RotaProps) {
   if (current === undefined) return null
   const calendar = `api/tocsin/v1/shifts?${new URLSearchParams({ receiver: name, format: 'ics' })}`
   return (
-    <section className={classes.rota} aria-label={name}>
-      <h2>{name}</h2>
-      <div className={classes.current}>
-        <p>
-          <strong>{current.receiver}</strong> <Replacing {...current} />
-          {/* Without a later shift, the end is only that of the list. */}
-          {later[0] && (
-            <span className={classes.period}>
-              <Trans>
-                until <ShiftTime at={current.endsAt} />
-              </Trans>
-              <span className="quiet"> · {t`then ${later[0].receiver}`}</span>
-            </span>
-          )}
-        </p>
-        {mayReplace(current) && <Button variant="primary" onClick={() => choose(current)}>{t`Take over`}</Button>}
+    <TitledCard title={name}>
+      <div className={cardBody}>
+        <div className={classes.current}>
+          <p>
+            <strong>{current.receiver}</strong> <Replacing {...current} />
+            {/* Without a later shift, the end is only that of the list. */}
+            {later[0] && (
+              <span className={classes.period}>
+                <Trans>
+                  until <ShiftTime at={current.endsAt} />
+                </Trans>
+                <span className="quiet"> · {t`then ${later[0].receiver}`}</span>
+              </span>
+            )}
+          </p>
+          {mayReplace(current) && <Button onClick={() => choose(current)}>{t`Take over`}</Button>}
+        </div>
+        {chart}
       </div>
-      {chart}
-      <details>
+      <details className={`${cardRow} ${classes.later}`}>
         <summary>{t`Later shifts`}</summary>
         <ul className={classes.list}>
           {later.slice(0, maxListed).map((shift) => (
@@ -114,7 +117,7 @@ function Rota({ name, shifts, children: chart }: RotaProps) {
         <CopyButton text={() => String(client.urlOf(calendar))}>{t`Copy the link to its calendar`}</CopyButton>
       </details>
       {chosen && <TakeOverDialog shift={chosen} later={later} onClose={() => choose(undefined)} />}
-    </section>
+    </TitledCard>
   )
 }
 
@@ -134,13 +137,12 @@ function Overrides() {
       (error) => toasts.failed(failureText(error)),
     )
   return (
-    <section className={classes.rota} aria-label={t`Overrides`}>
-      <h2>{t`Overrides`}</h2>
+    <TitledCard title={t`Overrides`}>
       <ul className={classes.list}>
         {overrides.map((override) => {
           const { id, by, receiver, createdBy, comment, rotas, formerRotas, problem } = override
           return (
-            <li key={id}>
+            <li key={id} className={cardRow}>
               <span>
                 <strong>{by}</strong> {t`instead of ${receiver}`}{' '}
                 <span className="quiet">
@@ -164,6 +166,6 @@ function Overrides() {
           )
         })}
       </ul>
-    </section>
+    </TitledCard>
   )
 }

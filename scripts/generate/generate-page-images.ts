@@ -16,6 +16,7 @@ import { LabelSet } from '../../src/model/labels/label-set.ts'
 import { writeNoisyHistory } from '../../test/support/noisy-week.ts'
 import { pageFixture } from '../../test/support/page-fixture.ts'
 import { mailServer } from '../../test/support/servers/mail-server.ts'
+import { recordingServer } from '../../test/support/servers/recording-server.ts'
 import { openWebhookSink } from '../../test/support/servers/webhook-sink.ts'
 import { createSilences } from '../demo/create-silences.ts'
 import { scriptedAlerts } from '../demo/scripted-alerts.ts'
@@ -23,7 +24,7 @@ import { scriptedAlerts } from '../demo/scripted-alerts.ts'
 interface Picture {
   /** Of the file, before `-light`, `-dark` or `-phone`. */
   readonly name: string
-  /** Absent for a mail, which is shown in its whole length. */
+  /** Absent if `prepare` has a server of its own, as for a mail. The page is then shown in its whole length. */
   readonly url?: string
   /** By default, light, dark and phone. */
   readonly variants?: Readonly<Record<string, BrowserContextOptions>>
@@ -124,9 +125,9 @@ const pictures: readonly Picture[] = [
       await page.keyboard.press('End')
       await page.keyboard.insertText('\n    - { matchers: [team="shop"], receiver: blackhole }')
       await page.getByRole('button', { name: 'Simulate' }).click()
-      await page.getByText('By receiver').waitFor()
+      await page.getByRole('table', { name: 'By receiver' }).waitFor()
       await page.getByRole('list', { name: 'Routes' }).getByText('blackhole').nth(1).waitFor()
-      await page.getByText('By receiver').scrollIntoViewIfNeeded()
+      await page.getByRole('table', { name: 'By receiver' }).scrollIntoViewIfNeeded()
     },
   },
   {
@@ -135,6 +136,13 @@ const pictures: readonly Picture[] = [
     variants: { light: desktop },
     prepare: (page) => page.getByRole('link', { name: 'Export CSV' }).waitFor({ timeout: 120_000 }),
   },
+  {
+    name: 'routes',
+    url: '/routes?filter={team="db",severity="critical",cluster="prod-eu"}',
+    variants: { light: readme },
+    prepare: (page) => page.getByText('who is on call in').waitFor(),
+  },
+  { name: 'status', variants: { light: desktop }, prepare: showFailingReceiver },
   {
     name: 'mail',
     variants: { light: letter, dark: { ...letter, colorScheme: 'dark' }, phone: { viewport: phone.viewport } },
@@ -150,6 +158,7 @@ const pictures: readonly Picture[] = [
 if (execFileSync('fc-list', [':lang=zh']).length === 0 || execFileSync('fc-match', ['system-ui']).includes('DejaVu'))
   throw new Error('missing: the packages fonts-noto-core and fonts-noto-cjk')
 const wanted = process.argv.slice(2)
+await using resources = new AsyncDisposableStack()
 await using mailbox = await mailServer()
 await using webhook = await openWebhookSink()
 await using fixture = await pageFixture({
@@ -197,6 +206,33 @@ async function showMail(page: Page, settings: object): Promise<void> {
   await sender.fire(...alertsNamed('KubePersistentVolumeFillingUp'))
   while (smtp.mails[0] === undefined) await sleep(100)
   await page.setContent(smtp.mails[0].html)
+}
+
+/** Shows the Status tab of a server whose token for a ticket system has expired. */
+async function showFailingReceiver(page: Page): Promise<void> {
+  const tickets = await recordingServer((_, response) => response.writeHead(401).end('The API token has expired.'))
+  const http_config = { authorization: { credentials: 'tk-5f2a91c0' } }
+  const server = resources.use(
+    await pageFixture({
+      configuration: JSON.stringify({
+        route: {
+          receiver: 'tickets',
+          group_by: ['alertname'],
+          group_wait: '0s',
+          routes: [{ continue: true }, { receiver: 'chat' }],
+        },
+        receivers: [
+          { name: 'tickets', webhook_configs: [{ url: tickets.url, http_config }] },
+          { name: 'chat', webhook_configs: [{ url: webhook.url }] },
+        ],
+      }),
+      flags: ['--web.external-url=https://alerts.example.org', '--dispatch.start-delay=1ms'],
+    }),
+  )
+  resources.defer(() => tickets.close())
+  await server.fire(...['KubePersistentVolumeFillingUp', 'NodeDown'].flatMap(alertsNamed))
+  await page.goto(`${server.router.url}/#/status`)
+  await page.getByText('2 dead letters').waitFor()
 }
 
 /** Runs in the browser: shows the usual folder of the configuration instead of the temporary one of this program. */

@@ -17,9 +17,16 @@ export default defineConfig(({ mode }) => ({
     adaptPackages(),
     !isWorker(mode) && copySqlite(),
   ],
-  // The build of the yaml package for Node.js reads an environment variable for each token, and prints the token if the
-  // variable is set.
-  resolve: { alias: { yaml: fileURLToPath(new URL('node_modules/yaml/browser/index.js', import.meta.url)) } },
+  resolve: {
+    alias: {
+      // Its build for Node.js reads an environment variable for each token, and prints the token if that is set.
+      yaml: packageFile('yaml/browser/index.js'),
+      // Its main entry reads Kafka's WebAssembly from a file beside it.
+      '@platformatic/wasm-utils': packageFile('@platformatic/wasm-utils/dist/bundled.js'),
+      // Its ES module loads gRPC with `createRequire`, which the bundler does not follow.
+      '@opentelemetry/otlp-grpc-exporter-base': packageFile('@opentelemetry/otlp-grpc-exporter-base/dist/index.cjs'),
+    },
+  },
   ssr: {
     noExternal: true,
     external: [
@@ -46,6 +53,8 @@ export default defineConfig(({ mode }) => ({
     license: { fileName: `licenses/${isWorker(mode) ? mode : 'main'}.md` },
     // All files are directly in dist/: package-files.ts relies on that.
     rolldownOptions: {
+      // KubeConfig imports an index with a client for every API of Kubernetes, but uses only two small files of it.
+      treeshake: { moduleSideEffects: [{ test: /client-node[\\/]dist[\\/]gen[\\/]/, sideEffects: false }] },
       output: {
         format: 'cjs',
         entryFileNames: '[name].js',
@@ -76,6 +85,11 @@ const chunks = [
   // Not loaded by the start, but otherwise divided into files with names such as dist.js.
   { name: 'otlp-exporter', test: /features[\\/]tracing[\\/]otlp-exporter\.ts$/, priority: 0 },
 ]
+
+/** Returns the absolute path of a file below node_modules. */
+function packageFile(path: string): string {
+  return fileURLToPath(new URL(`node_modules/${path}`, import.meta.url))
+}
 
 /** Whether the mode is the name of an entry point of workers. */
 function isWorker(mode: string): boolean {

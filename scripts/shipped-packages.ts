@@ -1,5 +1,4 @@
-// Plugins of the server's build, by which dist/ holds the part of each package that runs, and no more. docs/HAZARDS.md
-// lists what they assume.
+// Plugins of the server's build, which patch some packages and copy SQLite. docs/HAZARDS.md lists what they assume.
 
 import { cpSync } from 'node:fs'
 import type { Plugin } from 'vite'
@@ -13,18 +12,6 @@ interface Adaptation {
 }
 
 const adaptations: readonly Adaptation[] = [
-  // The index has a client for every API of Kubernetes. KubeConfig uses two small files of it.
-  {
-    file: '@kubernetes/client-node/dist/config.js',
-    from: "createConfiguration, ServerConfiguration, } from './gen/index.js';",
-    to: "createConfiguration } from './gen/configuration.js'; import { ServerConfiguration } from './gen/servers.js';",
-  },
-  // The main entry reads its WebAssembly from a file beside it.
-  ...['compression', 'crc32c'].map((name) => ({
-    file: `@platformatic/kafka/dist/protocol/${name}.js`,
-    from: "'@platformatic/wasm-utils'",
-    to: "'@platformatic/wasm-utils/bundled'",
-  })),
   // It takes a native library for checksums if one happens to be installed. Tests are to run what users get.
   { file: '@platformatic/kafka/dist/protocol/crc32c.js', from: "require('@node-rs/crc32')", to: 'null' },
   // These two send the host as the name of a server, and have no option for the rules of `serverNameOption`. The
@@ -41,12 +28,6 @@ const adaptations: readonly Adaptation[] = [
   },
   // A shell script behind socat may look for Go's spelling, read no body, and still answer 200.
   { file: 'undici/lib/dispatcher/client-h1.js', from: '}content-length: ', to: '}Content-Length: ' },
-  // The bundler does not follow a `require` that is made at run time.
-  {
-    file: '@opentelemetry/otlp-grpc-exporter-base/dist/_virtual/_rolldown/runtime.mjs',
-    from: '/* #__PURE__ */ (() => createRequire(import.meta.url))();',
-    to: "() => grpc; import * as grpc from '@grpc/grpc-js';",
-  },
 ]
 
 /** Applies `adaptations`. The build fails if a file no longer has the text to replace. */

@@ -48,7 +48,7 @@ function downloadedComponents({ name, version, download }: NodeBuild): Bom['comp
 }
 
 /** Returns the packages in dist/, each as `name@version`. */
-export function packagesInBuild(): readonly string[] {
+function packagesInBuild(): readonly string[] {
   const read = (path: string): string => readFileSync(join(project, path), 'utf8')
   const bundled = globSync(['dist/licenses/*.md', 'dist/ui/THIRD-PARTY-LICENSES.md'], { cwd: project }).flatMap(
     (path) => Array.from(read(path).matchAll(/^## (\S+) - (\d\S*)/gm), ([, name, version]) => `${name}@${version}`),

@@ -82,7 +82,7 @@ services:
   valkey:
     <<: *restricted
     profiles: [ha-engine]
-    image: valkey/valkey:8-bookworm
+    image: valkey/valkey:9
     # An engine needs no persistence.
     command: [--save, '', --appendonly, 'no']
     user: '999:999'
@@ -102,7 +102,7 @@ services:
 
   mailpit:
     <<: *restricted
-    image: axllent/mailpit:v1.27
+    image: axllent/mailpit:v1.31
     ports: ['127.0.0.1:${MAILPIT_PORT:-8025}:8025']
 
   webhook:

@@ -156,7 +156,7 @@ function* fieldConditions({
   if (to !== undefined) yield { sql: 'e.at <= ?', values: [to] }
 }
 
-/** Selects the `entries e` of a receiver. Those of a rota's members have the member's name, and the rota in their key. */
+/** Selects the `entries e` of a receiver. Those of a rota have the member's name, and the rota in their key. */
 export function receiverCondition(receiver: string, mayBeRota = false): Condition {
   const own = { sql: 'e.receiver = ?', values: [receiver] }
   const end = rotaKey(receiver)

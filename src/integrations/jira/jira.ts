@@ -47,8 +47,8 @@ interface JiraMessage {
 }
 
 /**
- * The failure of a resolution whose issue a rejected login may hide. It counts as unclear, so that an alert that returns
- * is tried again, and reaches the fallback.
+ * The failure of a resolution whose issue a rejected login may hide. It counts as unclear, so that an alert that
+ * returns is tried again, and reaches the fallback.
  */
 const hiddenIssue: Failure = { ...failure('no issue was found'), reason: 'authError', mayHaveArrived: true }
 

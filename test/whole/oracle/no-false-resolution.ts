@@ -31,44 +31,45 @@ export function* noFalseResolution(evidence: Evidence): Generator<string> {
       // Until the fault has been reported, a message may be about the end of an earlier one.
       if (!posts.some(({ at }) => at < flushedAt) || posts.some((post) => timesOut(evidence, post, posts, message)))
         continue
-      if (!evidence.allow(whyResolved(evidence, posts, message)))
+      if (!evidence.allow(whyResolved(evidence, posts, message, flushedAt)))
         yield `${evidence.describe(message)} is sent although the fault of ${alert} has lasted since ${evidence.time(from)}`
     }
   }
 }
 
-function whyResolved(evidence: Evidence, posts: readonly Post[], message: Message): AllowanceName | undefined {
+function whyResolved(
+  evidence: Evidence,
+  posts: readonly Post[],
+  message: Message,
+  flushedAt: number,
+): AllowanceName | undefined {
   if (isNotResentInTime(evidence, posts, message)) return 'not resent after a downtime'
-  return followsUnnoticedRestart(evidence, posts, message) ? 'a restart that no one has noticed' : undefined
+  const beforeFlush = posts.filter(({ at }) => at < flushedAt)
+  return followsUnnoticedRestart(evidence, beforeFlush, message) ? 'a restart that no one has noticed' : undefined
 }
 
 /**
- * Whether the sender had only a copy of a post that was not repeated before its end, and the member that got the post
- * was killed and came back under its name too soon to be missed.
+ * Whether the sender had only a copy of the last post, which has timed out, and each member that got the post was
+ * killed and came back under its name too soon to be missed.
  */
 function followsUnnoticedRestart({ trace: { events } }: Evidence, posts: readonly Post[], message: Message): boolean {
+  const last = posts.at(-1)
+  if (last === undefined || last.until > message.at || last.members.includes(message.member)) return false
   const isBackSoon = (member: number, at: number): boolean =>
     events.some(
       (each) => each.type === 'started' && each.member === member && at <= each.at && each.at <= at + unnoticedAbsence,
     )
-  return posts.some(({ at, until, members }) => {
-    const isMeanwhile = (event: TraceEvent): boolean => at < event.at && event.at < until
-    const hasRestarted = (member: number): boolean =>
-      events.some(
-        (each) =>
-          each.type === 'stopped' &&
-          each.isKilled &&
-          each.member === member &&
-          isMeanwhile(each) &&
-          isBackSoon(member, each.at),
-      )
-    return (
-      until <= message.at &&
-      !members.includes(message.member) &&
-      !posts.some(isMeanwhile) &&
-      members.every(hasRestarted)
-    )
-  })
+  return last.members.every((member) =>
+    events.some(
+      (each) =>
+        each.type === 'stopped' &&
+        each.isKilled &&
+        each.member === member &&
+        last.at < each.at &&
+        each.at < last.until &&
+        isBackSoon(member, each.at),
+    ),
+  )
 }
 
 /** Whether a member has got a post from Prometheus, has kept running, and has got no further one before its end. */

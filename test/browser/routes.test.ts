@@ -28,13 +28,14 @@ route:
       continue: true
       routes:
         - { receiver: pager, matchers: ['severity=~"crit.*"'], group_by: ['...'], repeat_interval: 1h }
-        - { receiver: none, match_re: { instance: 'test-.*' } }
+        - { receiver: none, match_re: { instance: 'test-.*' }, active_time_intervals: [past] }
     - { receiver: web, matchers: [team!~"x|y", 'team=~"w.*|db"'], mute_time_intervals: [weekend] }
     - { receiver: lacking, matchers: [team="", service=~".+"], continue: true }
     - { receiver: day, match: { team: day }, active_time_intervals: [office] }
     - receiver: hook
       routes: [{ receiver: deep, matchers: ['a!="1"'], routes: [{ receiver: deeper, matchers: ['b="ü \\"x\\""'] }] }]
 time_intervals:
+  - { name: past, time_intervals: [{ years: ['2020'] }] }
   - { name: weekend, time_intervals: [{ weekdays: [saturday, sunday], location: Europe/Berlin }] }
   - { name: office, time_intervals: [{ weekdays: ['monday:friday'], times: [{ start_time: '09:00', end_time: '17:00' }] }] }
 receivers:
@@ -175,7 +176,8 @@ describe('the page', () => {
     await using opened = await fixture.open('/routes?filter={team="db",instance="test-1"}')
     const { page } = opened
     await expect.poll(() => result(page)).toMatch(/^Notifies no one none has no integrations /)
-    expect((await matched(page, 'target'))[0]).toMatch(/ none notifies no one$/)
+    expect(await result(page)).not.toMatch(/only during|muted/i)
+    expect((await matched(page, 'target'))[0]).toMatch(/ none notifies no one active only during past$/)
   })
 
   test('names the member of a rota who is on call, but only for the present', async () => {

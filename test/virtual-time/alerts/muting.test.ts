@@ -1,7 +1,8 @@
 // Timelines of mute and active time intervals: nights, weekends, holidays, and changes to and from summer time.
 
-import { describe, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { bulk } from '../../support/bulk.ts'
+import { runCommand } from '../../support/run-command.ts'
 import { timeline } from '../../support/timeline/timeline.ts'
 import {
   alert,
@@ -246,3 +247,32 @@ describe('with notify_resolved_when_muted, a receiver is notified', () => {
       .sends('30s /a first notification: A B C', '10m30s /a some alerts resolved: -A C')
   })
 })
+
+test.each([mutedThen, activeThen])(
+  'the advice for a discarding route with %j makes only that time quiet',
+  async (key) => {
+    const maintenance = { times: [{ start_time: '13:00', end_time: '14:00' }] }
+    const withRoute = (route: YamlObject) =>
+      config({
+        route: { ...defaultTimings, group_by: ['alertname'], routes: [{ matchers: ['alertname=~".+"'], ...route }] },
+        receivers: [{ name: 'null' }],
+        time_intervals: [{ name: 'then', time_intervals: [maintenance] }],
+      })
+    const check = async (text: string) => Object.values(await runCommand(['check-config'], text)).join('')
+    const advice = /Replace this route .* the quiet times in (\w+) and no/.exec(
+      await check(withRoute({ receiver: 'null', ...key })),
+    )
+    const corrected = withRoute({ receiver: 'b', [advice?.[1] ?? 'no advice']: ['then'] })
+    expect(await check(corrected)).not.toContain('hint')
+    await timeline(corrected)
+      .at('10m', post(alert('Before', lasting)))
+      .at('1h10m', post(alert('During', lasting)))
+      .at('2h10m', post(alert('After', lasting)))
+      .until('3h')
+      .sends(
+        '10m30s /b first notification: Before',
+        '2h30s /b first notification: During',
+        '2h10m30s /b first notification: After',
+      )
+  },
+)

@@ -2,7 +2,6 @@
 // which route matches, so such a route discards its alerts by day too.
 
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
-import type { Route } from '../../routing/route.ts'
 import { shiftSetsOf, timingOf } from '../../routing/shift-routes.ts'
 import { canNotify } from '../schema/receiver-schema.ts'
 import type { CheckedConfig } from './config-check.ts'
@@ -27,13 +26,9 @@ export function* checkTimedDiscards(checked: CheckedConfig): Generator<Finding> 
     yield {
       range: context.positionOf(written, key).range,
       message: `this route discards its alerts at all times, despite its ${key}, because "${route.receiver}" has no integrations`,
-      hint: `Time intervals do not pass alerts on to another route. Set the receiver that should get these alerts, and ${remedyFor(route)}.`,
+      // The keys do not tell which times are meant to be quiet: people write `mute_time_intervals: [maintenance]` to
+      // discard alerts during a maintenance, and `mute_time_intervals: [workdays]` to stop discarding them.
+      hint: 'Time intervals do not pass alerts on to another route. Replace this route with one for each receiver that should get its alerts, with the quiet times in mute_time_intervals and no active_time_intervals.',
     }
   }
-}
-
-function remedyFor({ activeTimeIntervals: active, muteTimeIntervals: mute }: Route): string {
-  if (mute.length === 0) return 'change active_time_intervals to mute_time_intervals'
-  if (active.length === 0) return 'change mute_time_intervals to active_time_intervals'
-  return 'list only the times without notifications, in mute_time_intervals'
 }

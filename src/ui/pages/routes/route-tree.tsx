@@ -53,6 +53,7 @@ function RouteNode({ route, parent, depth, live }: RouteNodeProps) {
   const count = counts?.get(route.id)
   const isTarget = matched?.targets.some(({ id }) => id === route.id) ?? false
   const isNotified = isTarget && receiver?.notifies && timing && isActiveAt(route, timing.intervals, timing.at)
+  const isTimed = route.activeTimeIntervals.length + route.muteTimeIntervals.length > 0
   const match = isTarget ? 'target' : matched?.path.has(route.id) ? 'path' : undefined
   const alerts = { receiver: [quoteRegexp(route.receiver)], silenced: ['true'], inhibited: ['true'], muted: ['true'] }
   return (
@@ -79,7 +80,7 @@ function RouteNode({ route, parent, depth, live }: RouteNodeProps) {
           </small>
         </span>
         <span className={classes.options}>
-          {timing !== undefined && route.activeTimeIntervals.length + route.muteTimeIntervals.length > 0 && (
+          {timing !== undefined && isTimed && receiver?.notifies !== false && (
             <RouteActivity route={route} {...timing} />
           )}
           {ownOptions(route, parent).map((option) => (

@@ -35,11 +35,11 @@ interface RoutingResultProps {
 export function RoutingResult({ route, receiver, labels, timing, isNow }: RoutingResultProps) {
   const { intervals, at } = timing
   const zone = useObservable(useServices().settings.timeZone)
+  const { text, notifies = true, isFailing, onCall } = receiver ?? {}
   const muting = useMemo(
     () => mutingText(route, { intervals, at, formatTime: (time: Instant) => formatShortTime(time, at, zone) }),
     [route, intervals, at, zone],
   )
-  const { text, notifies = true, isFailing, onCall } = receiver ?? {}
   const name = route.receiver
   // The focus scrolls to the row, and lets the keyboard go on from there.
   const show = (): void => document.getElementById(rowId(route))?.querySelector('a')?.focus()
@@ -54,7 +54,7 @@ export function RoutingResult({ route, receiver, labels, timing, isNow }: Routin
       }
       actions={<Button variant="text" onClick={show}>{t`Show the route`}</Button>}
     >
-      {muting !== undefined && <div className={`${cardBody} warning-text`}>{muting}</div>}
+      {notifies && muting !== undefined && <div className={`${cardBody} warning-text`}>{muting}</div>}
       {muting === undefined && isNow && <Suppression labels={labels} routeId={route.id} />}
       <div className={cardRow}>
         <FactList isRow>

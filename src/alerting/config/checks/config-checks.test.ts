@@ -557,6 +557,34 @@ describe('mistakes that would show only at night', () => {
     expect(await hintsOf(text)).toEqual(Array(count).fill(hint))
   })
 
+  describe('a rota', () => {
+    const withRota = (zone: string, location = '') => `
+global: {time_zone: ${zone}}
+route: {receiver: primary, routes: [{matchers: [team=db], receiver: secondary}]}
+receivers:
+  - {name: primary, rota: {${location} rotations: [{from: '2026-01-05 09:00', every: 7d, receivers: [a, b]}]}}
+  - {name: secondary, rota: {next_in: primary}}
+  - {name: a, webhook_configs: [{url: 'http://h'}]}
+  - {name: b, webhook_configs: [{url: 'http://h'}]}`
+
+    test.each(['Asia/Tokyo', 'Europe/London'])('without location gets a hint if the zone is %s', async (zone) => {
+      const advice = `Add location: UTC to keep its shifts. location: ${zone} can move every handover, and change who is on call now; overrides do not move.`
+      expect(await hintsOf(withRota(zone))).toEqual([
+        expect.stringMatching(`^hint: .*"primary" hands over in UTC.* ${advice}$`),
+      ])
+      expect(await warningsOf(withRota(zone))).toEqual([])
+    })
+
+    test.each([
+      ['Asia/Tokyo', 'location: UTC,'],
+      ['Asia/Tokyo', 'location: Europe/Berlin,'],
+      ['UTC', ''],
+      ['null', ''],
+    ])('gets no hint if the zone is %s, with {%s}', async (zone, location) => {
+      expect(await hintsOf(withRota(zone, location))).toEqual([])
+    })
+  })
+
   describe('a route to a receiver without integrations', () => {
     const pager = "{name: pager, webhook_configs: [{url: 'http://h'}]}"
     const withRoutes = (routes: string, { root = '', receiver = pager } = {}) => `
@@ -568,15 +596,16 @@ time_intervals: [{name: night, time_intervals: [{${night}}]}, {name: sunday, tim
     const escalate = 'escalate: [{after: 5m, receiver: pager}]'
     const about = (hints: readonly string[]) => hints.filter((hint) => hint.includes('discards its alerts'))
 
-    test.each([
-      [atNight, 'change active_time_intervals to mute_time_intervals'],
-      ['mute_time_intervals: [night]', 'change mute_time_intervals to active_time_intervals'],
-      [`${atNight}, mute_time_intervals: [sunday]`, 'list only the times without notifications'],
-    ])('with %s gets a hint, also at a load', async (intervals, remedy) => {
-      const text = withRoutes(discard(intervals))
-      expect(about(await hintsOf(text))).toEqual([expect.stringMatching(`^hint: .*at all times.*${remedy}`)])
-      expect(about(await warningsOf(text))).toHaveLength(1)
-    })
+    test.each([atNight, 'mute_time_intervals: [night]', `${atNight}, mute_time_intervals: [sunday]`])(
+      'with %s gets a hint, also at a load',
+      async (intervals) => {
+        const text = withRoutes(discard(intervals))
+        expect(about(await hintsOf(text))).toEqual([
+          expect.stringMatching(/^hint: .*at all times.* Replace this route/),
+        ])
+        expect(about(await warningsOf(text))).toHaveLength(1)
+      },
+    )
 
     test('gets the hint although it inherits steps, which it never reaches', async () => {
       expect(about(await hintsOf(withRoutes(discard(atNight), { root: `${escalate},` })))).toHaveLength(1)

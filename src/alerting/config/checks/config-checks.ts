@@ -10,7 +10,6 @@ import { checkFallbacks } from './fallbacks.ts'
 import { checkFiles, checkSkippedFiles, checkTemplatePatterns } from './files.ts'
 import { checkCopies, checkHeaderTemplates } from './headers.ts'
 import { checkInhibitRules, checkSwappedSeverities } from './inhibit-rules.ts'
-import { checkIntervalZones } from './interval-zones.ts'
 import {
   checkEqualIntervals,
   checkLastMinute,
@@ -21,6 +20,7 @@ import {
 import { checkJsonBodies } from './json-bodies.ts'
 import { checkLabelNames } from './label-names.ts'
 import { checkMatcherSlips } from './matcher-slips.ts'
+import { checkIntervalZones, checkRotaZones } from './missing-locations.ts'
 import { checkReceiversInUse } from './receivers-in-use.ts'
 import { checkRetiredServices } from './retired-services.ts'
 import { checkRotationOrder } from './rotation-order.ts'
@@ -74,6 +74,7 @@ const hintChecks: readonly ConfigCheck[] = [
   checkMissingDots,
   checkSkippedFiles,
   checkIntervalZones,
+  checkRotaZones,
   checkLastMinute,
   checkSwappedSeverities,
 ]

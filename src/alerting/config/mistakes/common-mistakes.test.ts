@@ -478,6 +478,30 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
       `7:26: couldn't parse timestamp 9:00, invalid format. Use 24-hour HH:MM, with the earlier time first, such as 09:00 and 17:00.`,
     ],
     [
+      'a time that a tool has converted to minutes',
+      interval('times: [{start_time: 09:00, end_time: 1020}]'),
+      `7:26: couldn't parse timestamp 1020, invalid format. Use 24-hour HH:MM, with the earlier time first, such as 09:00 and 17:00. If a tool such as Ansible generates this file, quote the times in its source.`,
+    ],
+    ...['0900', '17'].map(
+      (time): Row => [
+        `the time ${time}`,
+        interval(`times: [{start_time: ${time}, end_time: "18:00"}]`),
+        `7:26: couldn't parse timestamp ${time}, invalid format. Use 24-hour HH:MM, with the earlier time first, such as 09:00 and 17:00.`,
+      ],
+    ),
+    [
+      'time_zone in an interval',
+      interval('time_zone: Europe/Berlin'),
+      '7:5: unknown key "time_zone" in a time interval. Use location.',
+    ],
+    [
+      'time_zone in a rota',
+      top(
+        "- name: r\n  rota: {time_zone: Europe/Berlin, rotations: [{from: '2026-01-05 09:00', every: 7d, receivers: [b]}]}\n- {name: b, webhook_configs: [{url: 'http://h'}]}",
+      ),
+      '5:10: unknown key "time_zone" in a rota. Use location.',
+    ],
+    [
       'a list of days as a text',
       interval('weekdays: monday:friday'),
       '7:15: expected a list, found a single value. Put it in brackets, such as [a, b]. Or put each item on its own line, starting with a dash.',

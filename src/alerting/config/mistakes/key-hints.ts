@@ -149,6 +149,7 @@ export function createKeyHint(): KeyHint {
     const hint =
       Object.hasOwn(hints, object) && Object.hasOwn(hints[object] ?? {}, key) ? hints[object]?.[key] : undefined
     if (hint !== undefined) return hint
+    if (key === 'time_zone' && known.includes('location')) return 'Use location.'
     if (known.includes(`smtp_${key}`)) return `For email, use smtp_${key}.`
     if (known.includes('http_config') && httpKeys.includes(key)) return inHttpConfig(key)
     const nearest = nearestName(key, known)

@@ -59,7 +59,12 @@ const timeRange = object<typeof timeMembers, TimeRange>('a time range', timeMemb
 function timeHint(start: string, end: string): string {
   const isTime = (text: string): boolean => /^(?:[01]\d|2[0-3]):[0-5]\d$/.test(text)
   if (!isTime(start) || !isTime(end) || start === end) {
-    return 'Use 24-hour HH:MM, with the earlier time first, such as 09:00 and 17:00.'
+    const advice = 'Use 24-hour HH:MM, with the earlier time first, such as 09:00 and 17:00.'
+    // YAML 1.1 reads an unquoted 17:00 as a number in base 60, so a tool that rewrites the file makes it 1020.
+    const isConverted = [start, end].some((text) => /^[1-9]\d{2,}$/.test(text))
+    return isConverted
+      ? `${advice} If a tool such as Ansible generates this file, quote the times in its source.`
+      : advice
   }
   const evening = `{start_time: "${start}", end_time: "24:00"}`
   return end === '00:00'

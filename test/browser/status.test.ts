@@ -162,7 +162,7 @@ receivers: [{ name: ${name}, webhook_configs: [{ url: '${service.url}' }] }]`
   expect(await page.getByText('token expired').count()).toBe(1)
   expect(await page.getByRole('button', { name: 'Send again' }).count()).toBe(5)
   const letter = page.locator('details', { hasText: 'db-3' })
-  expect(await letter.innerText()).toMatch(/^<b>DiskFull<\/b>\s+db-3 warning · firing$/)
+  expect(await letter.innerText()).toMatch(/^<b>DiskFull<\/b>\s+db-3 warning$/)
   await letter.locator('summary').press('Enter')
   expect(await letter.innerText()).toContain('severity=warning')
   expect(await accessibilityFaults(page)).toEqual([])
@@ -186,6 +186,62 @@ receivers: [{ name: ${name}, webhook_configs: [{ url: '${service.url}' }] }]`
   await heading(/^tickets has dead letters from a removed integration/)
   expect(await page.getByRole('button', { name: 'Test tickets' }).count()).toBe(0)
   expect(opened.complaints).toEqual([])
+})
+
+describe('a dead letter', () => {
+  /** Opens the Status page of a server whose receiver accepts the first `accepted` notifications, and no later one. */
+  async function refusing(opened: AsyncDisposableStack, accepted: number, options = {}) {
+    const service = await recordingServer((_, response) => response.writeHead(accepted-- > 0 ? 200 : 400).end())
+    opened.defer(() => service.close())
+    const own = opened.use(await scratchDirectory())
+    const configFile = await own.write(
+      'a.yml',
+      `
+route: { receiver: tickets, group_wait: 0s, group_interval: 1s }
+receivers: [{ name: tickets, webhook_configs: [{ url: '${service.url}' }] }]`,
+    )
+    const server = opened.use(await startRouter('tocsin', { configFile, directory: own.path }))
+    const { page } = opened.use(await openPage(browser, `${server.url}/#/status`, options))
+    const post = (count: number, times = {}) =>
+      server.post(
+        '/api/v2/alerts',
+        Array.from({ length: count }, (_, n) => ({
+          labels: { alertname: 'JobFailed', instance: `db-${n}` },
+          ...times,
+        })),
+      )
+    return { page, post, service, row: page.locator('details', { hasText: 'JobFailed' }) }
+  }
+
+  test.each([
+    [2, /^JobFailed\s+2 alerts: db-0, db-1\s+resolved$/],
+    [12, /^JobFailed\s+First 5 of 12 alerts: db-0, [^·]* more\s*$/],
+  ])('with %i resolved alerts says only what is true of all', async (count, text) => {
+    await using opened = new AsyncDisposableStack()
+    const { post, service, row } = await refusing(opened, 1)
+    await post(count)
+    await expect.poll(() => service.requests).toHaveLength(1)
+    await post(count, { endsAt: new Date().toISOString() })
+    await expect.poll(() => row.innerText()).toMatch(text)
+  })
+
+  test('has buttons for a thumb on a narrow phone, and does not say "firing"', async () => {
+    await using opened = new AsyncDisposableStack()
+    const { page, post, row } = await refusing(opened, 0, {
+      viewport: { width: 320, height: 640 },
+      hasTouch: true,
+      isMobile: true,
+    })
+    await post(2)
+    await row.locator('summary').click()
+    expect(await row.innerText()).not.toMatch(/firing|resolved/)
+    const [resend, discard] = await page
+      .getByRole('button', { name: /^(Send again|Discard)$/ })
+      .evaluateAll((buttons) => buttons.map((button) => button.getBoundingClientRect().toJSON()))
+    expect([resend.height, discard.height, discard.top]).toEqual([40, 40, resend.top])
+    expect(discard.left - resend.right).toBeGreaterThanOrEqual(8)
+    expect(discard.right).toBeLessThanOrEqual(320)
+  })
 })
 
 test('a cluster port that goes around the logins causes a warning', async () => {

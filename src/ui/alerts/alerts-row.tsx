@@ -20,7 +20,7 @@ interface AlertsRowProps {
   /** Precedes the objects, such as `13 alerts`. */
   readonly count?: string | undefined
   /** Follows the severities, such as `resolved`. */
-  readonly state?: string
+  readonly state?: string | undefined
   /** The end of the row. */
   readonly aside: ReactNode
   /** The end of the opened row. */

@@ -20,6 +20,7 @@ import { alertCountText } from '../../../i18n/terms.ts'
 import { useIdentity } from '../../../identity/use-identity.ts'
 import { useServices } from '../../../services.tsx'
 import { Ago, ReceiverActions } from '../receivers-section.tsx'
+import classes from '../status-page.module.css'
 import { byError, type Failure, findFailures } from './failures.ts'
 
 const path = 'api/tocsin/v1/dead-letters'
@@ -100,12 +101,16 @@ function FailureCard({
 function Letter({ letter, shownError }: { readonly letter: WireDeadLetter; readonly shownError: string }) {
   const { refusedAt, error, alerts, alertCount, truncatedAlerts } = letter
   const isAdmin = useIdentity()?.role === 'admin'
-  const others = alertCount - alerts.length
+  const listed = alerts.length
+  const others = alertCount - listed
+  const count = others > 0 && listed > 0 ? t`First ${listed} of ${alertCount} alerts` : alertCountText(alertCount)
+  // The status is the one at the failure. An alert that fired then may have ended since, so "firing" is not shown.
+  const isResolved = others === 0 && alerts.every(({ status }) => status === 'resolved')
   return (
     <AlertsRow
-      alerts={alerts.map(({ labels, status }) => ({ labels, note: status === 'firing' ? t`firing` : t`resolved` }))}
-      count={alertCount > 1 ? alertCountText(alertCount) : undefined}
-      state={alerts.some(({ status }) => status === 'firing') ? t`firing` : t`resolved`}
+      alerts={alerts.map(({ labels, status }) => ({ labels, note: status === 'resolved' && t`resolved` }))}
+      count={alertCount > 1 ? count : undefined}
+      state={isResolved ? t`resolved` : undefined}
       aside={
         <>
           <span className="quiet">
@@ -138,9 +143,9 @@ function Actions({ letter: { id, receiver } }: { readonly letter: WireDeadLetter
   }
   const discard = (): Promise<void> => client.request(`${path}?${new URLSearchParams({ id })}`, { method: 'DELETE' })
   return (
-    <>
+    <span className={classes.letterActions}>
       <Button variant="text" disabled={isPending} onClick={() => mutate(resend)}>{t`Send again`}</Button>
       <Button variant="text" disabled={isPending} onClick={() => mutate(discard)}>{t`Discard`}</Button>
-    </>
+    </span>
   )
 }

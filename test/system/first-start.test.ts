@@ -25,7 +25,7 @@ async function start(opened: AsyncDisposableStack, ...flags: readonly string[]) 
     await page.getByRole('button', { name: 'Test webhook' }).click()
     await page.getByRole('button', { name: 'Send test' }).click()
   }
-  return { url, page, testWebhook }
+  return { url, page, testWebhook, output: server.output() }
 }
 
 async function startWebhook(opened: AsyncDisposableStack) {
@@ -38,7 +38,8 @@ test('the test alert is delivered once the webhook that the page names is starte
   await using opened = new AsyncDisposableStack()
   // Fails if another program has the port, before anything is sent to it.
   await (await startWebhook(opened)).stop()
-  const { url, page, testWebhook } = await start(opened)
+  const { url, page, testWebhook, output } = await start(opened)
+  expect(output).toMatch(/^Using the sample .* npm start -- --config\.file=FILE$/m)
   const [, target = '', body = ''] = /(http\S+) -d '(.*)'/.exec(await page.getByText(/^curl /).innerText()) ?? []
   await fetch(target, { method: 'POST', headers: { 'content-type': 'application/json' }, body })
   await page.getByText(webhookCommand).waitFor()
@@ -54,11 +55,12 @@ test('the test alert is delivered once the webhook that the page names is starte
 test('with flags of your own, internal addresses stay refused, and the external URL is trusted', async () => {
   await using opened = new AsyncDisposableStack()
   await startWebhook(opened)
-  const { page, testWebhook } = await start(
+  const { page, testWebhook, output } = await start(
     opened,
     '--config.file=config/alertmanager.yml',
     '--web.external-url=http://alerts.example',
   )
+  expect(output).not.toContain('Using the sample')
   await testWebhook()
   await page.getByText('tests may not connect to the internal address').first().waitFor()
   await page.getByText('writable').waitFor()

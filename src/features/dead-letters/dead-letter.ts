@@ -99,15 +99,20 @@ export function missingAlerts(
   const last = destination?.targets.find((target) => isSameIntegration(target.integration, integration))?.last
   const startOf = episodeStarts(last)
   const deliveryStatusOf = statuses.of(notification.groupKey, integration)
+  const notDue = new Set(notification.notDue)
   return notification.alerts.filter((alert) => {
     const own = deliveryStatusOf(alert.labels)
+    // The resolution of `DiskFull` gets a 504 at 10:05, and the alert returns at 10:07. When it ends again, its status
+    // is "sent as firing", so that the resolution is retried. But the integration has never got the return.
+    const isReturnOwed =
+      own.state !== 'held' && last?.isMaybeResolved(alert.labels) && !notDue.has(alert.labels.fingerprint)
     const isAtFallback = atFallbacks
       .map((target) => target.deliveryStatusOf(alert.labels))
       .some(
         (each) =>
           each.state !== 'none' && hasCurrentEpisode(each) && (each.at === undefined || each.at >= startOf(alert)),
       )
-    if (hasCurrentEpisode(own) || isAtFallback) return false
+    if ((hasCurrentEpisode(own) && !isReturnOwed) || isAtFallback) return false
     return since === undefined ? !isResolvedAt(alert, notification.now) : own.state === 'none' || (own.at ?? 0) < since
   })
 }

@@ -2,6 +2,8 @@
 // have reached the service.
 
 import { describe, expect, test } from 'vitest'
+import type { WireExplainedDeadLetters } from '../../../src/features/dead-letters/schema.ts'
+import type { WireExplanation } from '../../../src/features/explain/schema.ts'
 import { minute } from '../../../src/model/time/instant.ts'
 import { ManualClock } from '../../support/manual-clock.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
@@ -105,6 +107,51 @@ describe('nothing more is sent', () => {
     await timelineOf(usual(), { '0s': [receiver('/a', { answers: 504 }), fire('A')], '4m': end('A'), '6m': works() })
       .until('1h')
       .delivers()
+  })
+})
+
+describe('a dead letter', () => {
+  const lettersOf = async (config: string, steps: Steps, until = '1h') => {
+    const explanation: WireExplanation & WireExplainedDeadLetters = await timelineOf(config, steps)
+      .until(until)
+      .explains('labels=alertname="A"')
+    return explanation.deadLetters?.map(({ receiver }) => receiver) ?? []
+  }
+  const unclear: Steps = { '0s': fire('A'), '4m': [receiver('/a', { answers: 504 }), end('A')] }
+  const returns: Steps = { ...unclear, '7m': fire('A'), '24m': end('A') }
+
+  test('is kept for a return that was never delivered, and that ends under a silence', async () => {
+    const steps = { ...returns, '17m': silence('s', 'alertname="A"', { until: '+2h' }), '30m': works() }
+    expect(await lettersOf(usual(), steps)).toEqual(['a'])
+  })
+
+  test('for a return that ends during the outage stays until the resolution arrives', async () => {
+    expect(await lettersOf(usual(), returns)).toEqual(['a'])
+    expect(await lettersOf(usual(), { ...returns, '40m': works() })).toEqual([])
+  })
+
+  test.each<[string, object, Steps]>([
+    ['only the resolution fails', {}, unclear],
+    ['the return is delivered', {}, { ...returns, '12m': works() }],
+    ['a fallback gets the return', { fallback: 'b', fallback_after: '1m' }, returns],
+    ['a digest gets the return', { rate_limit: { notifications: 1, per: '20m' } }, { ...returns, '15m': works() }],
+  ])('is not kept if %s', async (_, options, steps) => {
+    const receivers = [{ ...webhook('a'), ...options }, webhook('b')]
+    for (const until of ['27m', '1h']) expect(await lettersOf(usual({ receivers }), steps, until)).toEqual([])
+  })
+
+  test('is not kept for a step at which the return was never due', async () => {
+    const config = usual({
+      route: { escalate: [{ after: '10m', receiver: 'b' }] },
+      receivers: [webhook('a'), webhook('b')],
+    })
+    const steps = {
+      '0s': fire('A', 'B'),
+      '14m': [receiver('/b', { answers: 502 }), end('A'), end('B')],
+      '20m': fire('A'),
+      '27m': end('A'),
+    }
+    expect(await lettersOf(config, steps)).toEqual([])
   })
 })
 

@@ -65,7 +65,8 @@ function awaitsLastEnd(evidence: Evidence, message: Message, deadline: number): 
       (alert) => view.mayBeAcknowledged.has(alert) || isEverSuppressed(view, alert),
     )
     return (
-      view.setup !== evidence.setupAt(at, member) ||
+      // A reload can come in the same millisecond as the message, but after it.
+      view.setup !== evidence.setupAt(at - 1, member) ||
       resting.some((other) => firing.some((alert) => areGrouped(view.setup, alert, other)))
     )
   }

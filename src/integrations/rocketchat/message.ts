@@ -42,10 +42,10 @@ export async function rocketchatMessage(input: RequestInput<RocketchatConfig>): 
     image_url: render.optional('image_url', config.imageUrl),
     thumb_url: render.optional('thumb_url', config.thumbUrl),
     color: (config.color === defaultColor && colors[moodOf(payload)]) || render.optional('color', config.color),
-    fields: config.fields.map(({ title, value, short }) => ({
-      short: short ?? config.shortFields,
-      ...omitEmpty({ title: render.text('fields.title', title), value: render.text('fields.value', value) }),
-    })),
+    fields: config.fields.flatMap((field) => {
+      const texts = fieldTexts(render.text('fields.title', field.title), render.text('fields.value', field.value))
+      return texts ? { short: field.short ?? config.shortFields, ...texts } : []
+    }),
     actions: config.actions.map(({ text, url, msg }) => ({
       type: 'button',
       ...omitEmpty({
@@ -71,6 +71,15 @@ export async function rocketchatMessage(input: RequestInput<RocketchatConfig>): 
   const headers = { 'X-Auth-Token': token, 'X-User-Id': user }
   const document = { ...omitEmpty(texts), attachments: [attachment] }
   return { request: { ...postJson(url, document, headers), secrets: [token, user] }, channel }
+}
+
+/**
+ * Rocket.Chat 8 refuses the whole message if a field lacks its title or its value, as with `{{ .CommonLabels.team }}`
+ * for alerts without that label. Returns undefined if both are blank.
+ */
+function fieldTexts(title: string, value: string): { readonly title: string; readonly value: string } | undefined {
+  if (`${title}${value}`.trim() === '') return undefined
+  return { title: title.trim() === '' ? '-' : title, value: value.trim() === '' ? '-' : value }
 }
 
 /** Returns the content of the file if one is configured, and otherwise `secret`. */

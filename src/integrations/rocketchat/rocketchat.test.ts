@@ -32,6 +32,20 @@ test.each([
   expect(rocketchat.requests).toMatchObject([{ url, headers: { 'X-Auth-Token': 'token-1', 'X-User-Id': 'user-1' } }])
 })
 
+test.each([
+  ['{title: Team, value: "{{ .CommonLabels.team }}"}', [{ short: false, title: 'Team', value: '-' }]],
+  ['{title: " ", value: db}', [{ short: false, title: '-', value: 'db' }]],
+  [
+    '{title: "", value: " {{ .CommonLabels.team }}"}, {title: a, value: " b"}',
+    [{ short: false, title: 'a', value: ' b' }],
+  ],
+  ['{}', undefined],
+])('the fields %s have no empty text', async (fields, expected) => {
+  const rocketchat = createFakeVendor({ vendor, entry: entry.replace('{', `{fields: [${fields}], `) })
+  await rocketchat.send()
+  expect(JSON.parse(String(rocketchat.requests[0]?.body)).attachments[0].fields).toEqual(expected)
+})
+
 describe('a response', () => {
   test.each<[string, CannedResponse, object]>([
     ['of success', { body: '{"success":true}' }, { sent: true }],

@@ -24,6 +24,11 @@ export function elementText(xml: string, name: string): string | undefined {
   return found === undefined ? undefined : unescapeXml(found)
 }
 
+/** Whether the body is XML or HTML that has no element with this name, with or without a namespace prefix. */
+export function isMarkupWithout({ body }: HttpResponse, name: string): boolean {
+  return body.trimStart().startsWith('<') && !new RegExp(`[<:]${name}[\\s/>]`, 'i').test(body)
+}
+
 export function errorMessage({ body }: HttpResponse): string {
   return elementText(body, 'Message') ?? ''
 }

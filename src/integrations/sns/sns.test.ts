@@ -123,6 +123,22 @@ async function send(
 const region = 'region: eu-west-1'
 const endpoint = 'https://sns.eu-west-1.amazonaws.com/'
 
+test.each([
+  [
+    '<html>Blocked</html>',
+    {
+      sent: false,
+      retry: true,
+      reason: 'other',
+      error: 'the response with status 200 has no PublishResult: <html>Blocked</html>',
+    },
+  ],
+  ['<PublishResponse><PublishResult><MessageId>1</MessageId></PublishResult></PublishResponse>', { sent: true }],
+])('the response %s to Publish, after one with credentials', async (body, expected) => {
+  const { result } = await send(`${region}, access_key: CONF, secret_key: s, role_arn: r`, {}, [roleResponse, body])
+  expect(result).toEqual(expected)
+})
+
 describe('credentials', () => {
   test.each<[string, string, Record<string, string>, string[], string[]]>([
     [

@@ -4,11 +4,11 @@
 import type { HttpRequest, HttpResponse } from '../../platform/network/network.ts'
 import type { HttpClientConfig } from '../../platform/schema/http-client/http-client.ts'
 import { type Attempt, defineIntegration, IntegrationError, type RequestInput, type SendResult } from '../contract.ts'
-import { classifyByStatus } from '../http/classify-response.ts'
+import { classifyByStatus, explained } from '../http/classify-response.ts'
 import { sendOnce } from '../http/over-http.ts'
 import { encodeQuery } from '../http/request-url.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
-import { errorMessage, isThrottled, saysCredentialsRefused } from './aws-response.ts'
+import { errorMessage, isMarkupWithout, isThrottled, saysCredentialsRefused } from './aws-response.ts'
 import { CredentialCache } from './credential-cache.ts'
 import {
   containerURL,
@@ -85,7 +85,7 @@ export async function publish(
   })
   const url = apiURL || `https://sns.${region}.amazonaws.com${domainSuffix(region)}/`
   const request = signedRequest(url, parameters, { ...signing, credentials, service: 'sns' })
-  const { result, response } = await sendOnce(attempt, request, { name: 'sns', classify })
+  const { result, response } = await sendOnce(attempt, request, { name: 'sns', classify: classifyPublish })
   if (result.sent || response === undefined || !saysCredentialsRefused(response)) return result
   return { ...result, retry: cache.forget() }
 }
@@ -145,4 +145,13 @@ const byStatus = classifyByStatus({ detail: errorMessage })
 function classify(response: HttpResponse): SendResult {
   const result = byStatus(response)
   return result.sent || !isThrottled(response) ? result : { ...result, retry: true, reason: 'rateLimited' }
+}
+
+/** As in Alertmanager, a page from a proxy is retried, but a body that is empty or plain text is a success. */
+function classifyPublish(response: HttpResponse): SendResult {
+  const result = classify(response)
+  // `sendOnce` reports a login page as a permanent failure, so that the fallback takes over at once.
+  if (!result.sent || response.redirect?.kind === 'login' || !isMarkupWithout(response, 'PublishResult')) return result
+  const error = explained(`the response with status ${response.status} has no PublishResult`, response)
+  return { sent: false, retry: true, reason: 'other', error }
 }

@@ -23,15 +23,16 @@ export function tokenIn(response: HttpResponse): string | undefined {
 
 /**
  * Classifies the response to a request for an access token. As in Alertmanager, a response without a token is not
- * retried. Unlike in Alertmanager, one with status 429 or with a temporary error is retried.
+ * retried. Unlike in Alertmanager, these are: status 429, a temporary error, and a 5xx without JSON, as from a proxy.
  */
 export function classifyTokenResponse(response: HttpResponse): SendResult {
   if (tokenIn(response) !== undefined) return { sent: true }
-  if (response.status === 429) return unexpectedStatus(response)
-  const problem =
-    parseResponseObject(response.body) === undefined
-      ? `the response to gettoken, with status ${response.status}, is not a JSON object`
-      : 'no token for this corporation and secret'
+  const { status, body } = response
+  const isJson = parseResponseObject(body) !== undefined
+  if (status === 429 || (status >= 500 && !isJson)) return unexpectedStatus(response)
+  const problem = isJson
+    ? 'no token for this corporation and secret'
+    : `the response to gettoken, with status ${status}, is not a JSON object`
   const error = explained(problem, response, errorMessageIn(response))
   return { sent: false, retry: temporaryErrors.includes(errorCodeIn(response)), reason: 'other', error }
 }

@@ -69,6 +69,16 @@ describe('the token', () => {
       { retry: false, error: 'no token for this corporation and secret: no <redacted>' },
     ],
     [
+      'the page of a proxy',
+      { status: 503, body: '<html>down</html>' },
+      { retry: true, reason: 'serverError', error: 'unexpected status code 503: <html>down</html>' },
+    ],
+    ...[403, 404].map((status): [string, CannedResponse, object] => [
+      `status ${status}`,
+      { status, body: 'no' },
+      { retry: false, error: expect.stringContaining(`with status ${status}, is not a JSON object`) },
+    ]),
+    [
       'no response',
       { error: 'Get "<redacted>": gone' },
       { retry: true, error: 'Get "<redacted>": gone', mayHaveArrived: true },

@@ -44,6 +44,7 @@ export const rocketchatCases: VendorCases = {
       config: `{${everything.join(', ')}}`,
       files: { token: ' to\n', id: 'i\n' },
       steps: [firing(...several)],
+      ours: replacing('Rocket.Chat 8 refuses empty fields', ',{"short":false},{"short":true}', ''),
     },
     {
       name: 'nothing',

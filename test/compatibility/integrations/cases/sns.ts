@@ -133,6 +133,9 @@ const cases: readonly IntegrationCase[] = [
     { status: 500, body: 'no' },
     { body: 'not XML' },
     { closed: true },
+    { body: '<!DOCTYPE html>\n<html><body><p>Blocked by the proxy</p></body></html>' },
+    { body: '<PublishResponse/>' },
+    { body: '<?xml version="1.0"?>\n<s:PublishResponse xmlns:s="urn:s"><s:PublishResult/></s:PublishResponse>' },
   ]).map((one, index) => ({ ...one, name: `${one.name.split(' <')[0]} (${index})` })),
 ]
 

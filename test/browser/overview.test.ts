@@ -21,7 +21,7 @@ beforeAll(async () => {
     { labels: { alertname: 'B', cluster: 'eu', severity: 'page' } },
     { labels: { alertname: 'C', cluster: 'us', severity: 'warning' } },
     {
-      labels: { alertname: 'E', team: 'db', severity: 'info' },
+      labels: { alertname: 'Echo', team: 'db', severity: 'info' },
       annotations: {
         summary: 'It is slow',
         description: 'Queries take 9 s',

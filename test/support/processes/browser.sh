@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Installs Chromium for the tests of the web page, from this machine's own Debian packages, unless there is one already.
-# The headless shell is the smallest of its packages, and the quickest to run.
+# Installs Chromium's headless shell for the tests of the web page, from this machine's own Debian packages. The whole
+# browser needs twice the CPU time, so the tests use it only if the shell cannot be installed.
 set -euo pipefail
 
-for program in chromium-headless-shell chromium chromium-browser google-chrome; do
-  command -v "$program" >/dev/null && exit
-done
+command -v chromium-headless-shell >/dev/null && exit
+has_browser() { command -v chromium || command -v chromium-browser || command -v google-chrome; } >/dev/null
 fail() {
+  has_browser && exit
   echo "browser: missing: Chromium (Debian package chromium-headless-shell): $1" >&2
   exit 1
 }
@@ -17,4 +17,4 @@ export DEBIAN_FRONTEND=noninteractive
 apt-get -qq update >&2 </dev/null || fail "apt's mirrors do not answer"
 install() { apt-get -qq install --yes --no-install-recommends "$1" >&2 </dev/null; }
 # Older releases of Debian have only the whole browser.
-install chromium-headless-shell || install chromium || fail 'apt could not install it'
+install chromium-headless-shell || has_browser || install chromium || fail 'apt could not install it'

@@ -240,6 +240,10 @@ receivers: [{ name: tickets, webhook_configs: [{ url: '${service.url}' }] }]`,
       .evaluateAll((buttons) => buttons.map((button) => button.getBoundingClientRect().toJSON()))
     expect([resend.height, discard.height, discard.top]).toEqual([40, 40, resend.top])
     expect(discard.left - resend.right).toBeGreaterThanOrEqual(8)
+    // In every row, Discard is at the end, also if the buttons are below a longer text.
+    await page.getByText(/^failed .* ago$/).evaluate((text) => text.append(' and long before'))
+    const wrapped = await page.getByRole('button', { name: 'Discard' }).boundingBox()
+    expect(wrapped?.x).toBeCloseTo(discard.left)
     expect(discard.right).toBeLessThanOrEqual(320)
   })
 })

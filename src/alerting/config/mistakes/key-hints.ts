@@ -127,6 +127,7 @@ const hints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     password: 'Put it under basic_auth: basic_auth: {username: …, password_file: …}.',
   },
   'a time interval': { start_time: 'Put it under times: times: [{start_time: …, end_time: …}].' },
+  'a rotation': { time_zone: 'Use location, beside rotations in the rota.' },
   'a time range': { start: 'Use start_time.', end: 'Use end_time.' },
 }
 

@@ -19,7 +19,11 @@ export interface Script {
  * Starts a server. Its routes group by the alert's name, and wait for nothing. The test may change `script` at any
  * time.
  */
-export async function withScriptedServices(config: { route: object; receivers: object[] }, script: Script) {
+export async function withScriptedServices(
+  config: { route: object; receivers: object[] },
+  script: Script,
+  ...moreFlags: string[]
+) {
   const start = Date.UTC(2026, 0, 5, 12)
   const clock = new ManualClock(start)
   const scratch = await scratchDirectory()
@@ -40,7 +44,7 @@ export async function withScriptedServices(config: { route: object; receivers: o
   }
   const flags = [`--config.file=${await write(config)}`, `--storage.path=${scratch.path}`, '--cluster.listen-address=']
   const open = () =>
-    virtualApp(flags, {
+    virtualApp([...flags, ...moreFlags], {
       clock,
       openStorage: async () => storageOf({ hasEnded: false }, storage),
       openHistory: () => history,
@@ -66,7 +70,7 @@ export async function withScriptedServices(config: { route: object; receivers: o
       },
     })
   let app = await open()
-  const call = async (method: 'GET' | 'POST', url: string, payload?: object) => {
+  const call = async (method: 'GET' | 'POST' | 'DELETE', url: string, payload?: object) => {
     const reply = await app.server.inject({ method, url, ...(payload && { payload }) })
     return reply.body.match(/^[[{]/) ? reply.json() : reply.body
   }
@@ -87,6 +91,8 @@ export async function withScriptedServices(config: { route: object; receivers: o
     accepted,
     log,
     call,
+    postYaml: async (url: string, payload: string) =>
+      (await app.server.inject({ method: 'POST', url, payload, headers: { 'content-type': 'application/yaml' } })).body,
     until: (second: number) => clock.advanceTo(start + second * 1000),
     /** The names begin with `Alert`. */
     fire: (names: string, labels = {}) => post(names, start + 9e9, labels),

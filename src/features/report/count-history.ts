@@ -7,6 +7,7 @@ import type { Reach } from './counts/reach.ts'
 import { readActivity } from './counts/read-activity.ts'
 import { readFailures } from './counts/read-failures.ts'
 import { Tally } from './counts/tally.ts'
+import { receiverFilter } from './receiver-filter.ts'
 import type { ReportQuery, ReportSource } from './report-source.ts'
 import type { WireReport } from './schema.ts'
 
@@ -31,7 +32,8 @@ export async function countHistory(source: ReportSource, query: ReportQuery): Pr
     ...(await findGaps(source.history, { from: since, to, explained: since, entries: [] })),
   ]
   const tally = new Tally({ ...query, historyStart, config: source.config })
-  await readActivity(source, query, tally)
+  const selection = { ...query, selects: receiverFilter(source.config, query.receiver) }
+  await readActivity(source, selection, tally)
   const rows = Array.from(tally.alerts, ([alertname, row]) => ({
     alertname,
     row,
@@ -63,7 +65,7 @@ export async function countHistory(source: ReportSource, query: ReportQuery): Pr
     to: isoTime(to),
     timeZone,
     total: tally.total.toWire(hasPrevious),
-    failures: await readFailures(source, query, tally),
+    failures: await readFailures(source, selection, tally),
     heartbeats: Array.from(tally.heartbeats, ([alertname, notifications]) => ({ alertname, notifications })),
     alertCount: rows.length,
     alerts,

@@ -25,7 +25,10 @@ const parameters = {
     w.parsed(readLength, 'must be a duration such as 7d, up to 1y'),
     'The length of the period, which ends now. `7d` by default.',
   ),
-  receiver: w.optional(w.text, 'Counts only the notifications of this receiver, or of the members of this rota.'),
+  receiver: w.optional(
+    w.text,
+    'Counts only the notifications of this receiver. For a rota, these are the ones that reached its members through it. For a member, they include those of all its rotas.',
+  ),
   filter: alertParameters.filter,
   time_zone: w.optional(
     w.parsed(readZone, 'must be a time zone such as Europe/Berlin'),

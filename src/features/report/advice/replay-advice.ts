@@ -1,10 +1,11 @@
 // Replays the history with and without advice. Comparing with what was really sent would credit the advice with outages
 // and earlier changes.
 
+import type { Config } from '../../../alerting/config/config.ts'
 import { matchAll } from '../../../model/matchers/matcher.ts'
 import { type Duration, hour } from '../../../model/time/instant.ts'
-import type { ComparedNotification } from '../../simulation/replay/recording.ts'
 import { type Replay, replayRecording } from '../../simulation/replay/replay-recording.ts'
+import { receiverFilter } from '../receiver-filter.ts'
 import type { ReportQuery, ReportSource } from '../report-source.ts'
 import type { WireFinding } from '../schema.ts'
 import type { Advice } from './advise.ts'
@@ -70,10 +71,10 @@ export async function replayAdvice(
       findings.push(each.finding)
       continue
     }
-    const saved = count(before.simulated, query) - count(after.simulated, query)
+    const saved = count(before, query, source.config) - count(after, query, source.config)
     // Outside the filter, a change may add more than it saves, for example if the alert inhibits others.
     const unfiltered = { ...query, receiver: undefined, matchers: [] }
-    if (count(after.simulated, unfiltered) > count(before.simulated, unfiltered)) continue
+    if (count(after, unfiltered, source.config) > count(before, unfiltered, source.config)) continue
     if (saved <= 0 && each.finding.kind !== 'silenced') continue
     const price = priceOf(recording, {
       from: query.from,
@@ -86,8 +87,12 @@ export async function replayAdvice(
   return findings
 }
 
-function count(notifications: readonly ComparedNotification[], { from, to, receiver, matchers }: ReportQuery): number {
-  return notifications
-    .filter((each) => each.at >= from && each.at <= to && each.receiver === (receiver ?? each.receiver))
-    .filter(({ firing, resolved }) => [...firing, ...resolved].some(({ labels }) => matchAll(matchers, labels))).length
+/** Returns how many notifications of a replay the query selects. */
+function count({ simulated }: Replay, { from, to, receiver, matchers }: ReportQuery, config: Config): number {
+  const selects = receiverFilter(config, receiver)
+  return simulated.filter((each) => {
+    const alerts = [...each.firing, ...each.resolved].map(({ labels }) => labels)
+    const isInPeriod = each.at >= from && each.at <= to
+    return selects({ ...each, alerts }) && isInPeriod && alerts.some((labels) => matchAll(matchers, labels))
+  }).length
 }

@@ -1,10 +1,13 @@
 // Turns the entries of the history into firings and notifications. It retains only the alerts that fire, or have just
 // ended.
 
+import { matchRoutes, walkRoutes } from '../../../alerting/routing/route.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
+import { isEarlyAcknowledgement } from '../../history/early-acknowledgement.ts'
 import type { HistoryKind } from '../../history/history-entry.ts'
 import type { WireHistoryDetails } from '../../history/schema.ts'
+import type { ReceiverFilter } from '../receiver-filter.ts'
 import type { Period, ReportSource } from '../report-source.ts'
 import { thresholds } from '../thresholds.ts'
 import { type ScannedEntry, scanEntries } from './scan-entries.ts'
@@ -17,8 +20,18 @@ export interface Firing {
   /** Since the end of the alert's previous firing. Infinite if that was long ago. */
   readonly gap: Duration
   acknowledgedAt: Instant | undefined
-  /** The integrations that were notified of it, each with its numbers in the period. */
-  readonly targets: { readonly receiver: string; readonly integration: string; sent: number; repeats: number }[]
+  /**
+   * Whether a receiver still had the alert's previous firing. `DiskFull` is sent at 10:00, resolves at 10:02, and
+   * returns at 10:03. The flush at 10:05 finds nothing new, so this firing needs no notification.
+   */
+  readonly isAlreadyKnown: boolean
+  readonly targets: Target[]
+}
+
+/** An integration that was notified of a firing, with its numbers in the period. */
+interface Target extends Pick<SentNotification, 'receiver' | 'integration' | 'isSelected'> {
+  sent: number
+  repeats: number
 }
 
 export interface SentNotification {
@@ -26,6 +39,8 @@ export interface SentNotification {
   readonly receiver: string
   readonly integration: string
   readonly groupKey: string
+  /** Whether it belongs to the receiver that the report is about. */
+  readonly isSelected: boolean
   readonly alerts: readonly LabelSet[]
   /** The firing alerts that were new to the integration. */
   readonly added: readonly LabelSet[]
@@ -51,6 +66,8 @@ const kinds: readonly HistoryKind[] = [
   'alert expired',
   'alert acknowledged',
   'notification sent',
+  'end not sent',
+  'alerts suppressed',
   'silence created',
   'silence changed',
   'silence expired',
@@ -60,43 +77,66 @@ const kinds: readonly HistoryKind[] = [
  * Reads from `historyStart`, because an alert of the period may have begun, and been acknowledged, at any time before.
  */
 export async function readActivity(
-  { history, historyStart, current }: ReportSource,
-  { from, to }: Period,
+  { config, history, historyStart, current }: ReportSource,
+  { from, to, selects }: Period & { readonly selects: ReceiverFilter },
   listener: ActivityListener,
 ): Promise<void> {
   const open = new Map<string, Firing>()
-  const ends = new Map<string, Instant>()
+  /** `isUnnoticed` is true while a receiver has the alert as firing, and no flush has dealt with its end. */
+  const ends = new Map<string, { readonly at: Instant; isUnnoticed: boolean }>()
+  /** When alerts were acknowledged that did not fire. */
+  const acknowledged = new Map<string, Instant>()
+  const endRetention = walkRoutes(config.route).reduce(
+    (max, each) => Math.max(max, each.groupInterval),
+    thresholds.flapGap,
+  )
   let evictedAt = 0
 
   function begin(labels: LabelSet, at: Instant): void {
-    if (open.has(labels.fingerprint)) return
-    const gap = at - (ends.get(labels.fingerprint) ?? Number.NEGATIVE_INFINITY)
-    open.set(labels.fingerprint, { labels, from: at, to, gap, acknowledgedAt: undefined, targets: [] })
+    const { fingerprint } = labels
+    if (open.has(fingerprint)) return
+    const previous = ends.get(fingerprint)
+    const gap = at - (previous?.at ?? Number.NEGATIVE_INFINITY)
+    const isAlreadyKnown =
+      previous?.isUnnoticed === true && matchRoutes(config.route, labels).some((route) => gap <= route.groupInterval)
+    const acknowledgedAt = isEarlyAcknowledgement(acknowledged.get(fingerprint), at) ? at : undefined
+    acknowledged.delete(fingerprint)
+    open.set(fingerprint, { labels, from: at, to, gap, acknowledgedAt, isAlreadyKnown, targets: [] })
   }
 
   function end(firing: Firing, at: Instant): void {
     open.delete(firing.labels.fingerprint)
-    ends.set(firing.labels.fingerprint, at)
+    ends.set(firing.labels.fingerprint, { at, isUnnoticed: firing.isAlreadyKnown || firing.targets.length > 0 })
     firing.to = at
     if (at >= from) listener.addFiring(firing)
-    if (at - evictedAt < thresholds.flapGap) return
-    for (const [fingerprint, endedAt] of ends) if (endedAt < evictedAt) ends.delete(fingerprint)
+    if (at - evictedAt < endRetention) return
+    for (const [fingerprint, ended] of ends) if (ended.at < evictedAt) ends.delete(fingerprint)
     evictedAt = at
   }
 
-  function notify({ at, alerts, receiver, integration, groupKey }: ScannedEntry): void {
+  function noticeEnd({ fingerprint }: LabelSet): void {
+    const ended = ends.get(fingerprint)
+    if (ended) ended.isUnnoticed = false
+  }
+
+  function notify(entry: ScannedEntry): void {
+    const { at, alerts, receiver, integration, groupKey } = entry
+    const isSelected = selects(entry)
     const added: LabelSet[] = []
     const ended: LabelSet[] = []
-    const targets: Firing['targets'] = []
+    const targets: Target[] = []
     for (const labels of alerts) {
       const known = open.get(labels.fingerprint)?.targets
       if (known === undefined) {
         ended.push(labels)
+        noticeEnd(labels)
         continue
       }
-      let target = known.find((each) => each.receiver === receiver && each.integration === integration)
+      let target = known.find(
+        (each) => each.receiver === receiver && each.integration === integration && each.isSelected === isSelected,
+      )
       if (target === undefined) {
-        target = { receiver, integration, sent: 0, repeats: 0 }
+        target = { receiver, integration, isSelected, sent: 0, repeats: 0 }
         known.push(target)
         added.push(labels)
       }
@@ -114,6 +154,7 @@ export async function readActivity(
       receiver,
       integration,
       groupKey,
+      isSelected,
       alerts,
       added,
       causes,
@@ -135,7 +176,9 @@ export async function readActivity(
     for (const labels of alerts) {
       const firing = open.get(labels.fingerprint)
       if (kind === 'alert firing') begin(labels, at)
-      else if (firing && kind === 'alert acknowledged') firing.acknowledgedAt ??= at
+      else if (kind === 'end not sent' || kind === 'alerts suppressed') noticeEnd(labels)
+      else if (kind === 'alert acknowledged' && firing) firing.acknowledgedAt ??= at
+      else if (kind === 'alert acknowledged') acknowledged.set(labels.fingerprint, at)
       else if (firing) end(firing, at)
     }
   })

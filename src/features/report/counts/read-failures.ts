@@ -5,6 +5,7 @@ import { LabelSet } from '../../../model/labels/label-set.ts'
 import { nameAlerts } from '../../../model/message/subject.ts'
 import type { HistoryPosition } from '../../history/history-entry.ts'
 import { entriesPerPage } from '../../simulation/replay/history-source.ts'
+import type { ReceiverFilter } from '../receiver-filter.ts'
 import type { ReportQuery, ReportSource } from '../report-source.ts'
 import type { WireFailures } from '../schema.ts'
 import type { Tally } from './tally.ts'
@@ -17,8 +18,8 @@ const maxListed = 10
 /** Returns the integration with the fewest accepted notifications for each failure first. */
 export async function readFailures(
   { history, config }: ReportSource,
-  { from, to, receiver, matchers }: ReportQuery,
-  tally: Pick<Tally, 'acceptedBy' | 'isSelected' | 'isUnreached'>,
+  { from, to, receiver, matchers, selects }: ReportQuery & { readonly selects: ReceiverFilter },
+  tally: Pick<Tally, 'acceptedBy' | 'isUnreached'>,
 ): Promise<readonly WireFailures[]> {
   const found = new Map<string, Omit<WireFailures, 'missed'> & { readonly missed: Map<string, LabelSet> }>()
   const query = {
@@ -33,14 +34,25 @@ export async function readFailures(
   let before: HistoryPosition | undefined
   for (let page = 0; page < maxPages && (page === 0 || before !== undefined); page++) {
     const { entries, next } = await history.search({ ...query, ...(before && { before }) })
-    for (const { receiver = '', integration = '', at, until, times, alerts, details = {} } of entries) {
+    for (const {
+      receiver = '',
+      integration = '',
+      groupKey = '',
+      at,
+      until,
+      times,
+      details = {},
+      ...entry
+    } of entries) {
       // The attempts of a replaced notification have entries of their own.
-      if (details.isReplaced || !tally.isSelected({ receiver })) continue
+      if (details.isReplaced) continue
+      const alerts = entry.alerts.values().map(({ labels }) => LabelSet.fromRecord(labels))
+      if (!selects({ at, receiver, groupKey, alerts })) continue
       const key = `${receiver}\n${integration}`
       const { count: accepted, lastAt } = tally.acceptedBy(receiver, integration)
       const latest = { receiver, integration, lastAt: isoTime(until), lastError: details.error ?? '' }
       const known = found.get(key) ?? { ...latest, attempts: 0, accepted, missed: new Map<string, LabelSet>() }
-      for (const { fingerprint, labels } of alerts)
+      for (const { fingerprint, labels } of entry.alerts)
         if (tally.isUnreached(fingerprint, at)) known.missed.set(fingerprint, LabelSet.fromRecord(labels))
       const since = until > lastAt && { failingSince: isoTime(Math.max(at, lastAt)) }
       found.set(key, { ...known, attempts: known.attempts + times, ...since })

@@ -68,16 +68,16 @@ export class Tally implements ActivityListener {
     const silences = this.#silences.markMatching(firing)
     this.reach.add(labels)
     if (!matchAll(matchers, labels) || this.#isHeartbeat(labels)) return
-    if (firing.targets.length === 0) {
+    if (firing.targets.length === 0 && !firing.isAlreadyKnown) {
       const periods = this.#unreached.get(labels.fingerprint) ?? []
       periods.push({ from: firing.from, to: firing.to })
       this.#unreached.set(labels.fingerprint, periods)
     }
-    const targets = firing.targets.filter((target) => target.sent > 0 && this.isSelected(target))
+    const targets = firing.targets.filter((target) => target.sent > 0 && target.isSelected)
     if (
       receiver !== undefined &&
       targets.length === 0 &&
-      !matchRoutes(config.route, labels).some((route) => this.isSelected(route))
+      !matchRoutes(config.route, labels).some((route) => route.receiver === receiver)
     )
       return
     const { counts, symptoms } = this.#alert(labels.get('alertname'))
@@ -88,15 +88,15 @@ export class Tally implements ActivityListener {
 
   addNotification(notification: SentNotification): void {
     const { from, to, matchers } = this.#options
-    const { at, receiver, integration, groupKey, added, causes, isFiring, isCall } = notification
+    const { at, receiver, integration, groupKey, isSelected, added, causes, isFiring, isCall } = notification
     if (at >= from) {
       const counts = this.#accepted.get(receiver) ?? new Map<string, Accepted>()
-      const count = this.acceptedBy(receiver, integration).count + 1
+      const count = this.acceptedBy(receiver, integration).count + Number(isSelected)
       this.#accepted.set(receiver, counts.set(integration, { count, lastAt: at }))
     }
     const { kind, step } = pathOfKey(groupKey)
     // A notice, such as the reminder of a shift, is no alert that could be noise.
-    if (at < from - (to - from) || kind === 'notice' || !this.isSelected(notification)) return
+    if (at < from - (to - from) || kind === 'notice' || !isSelected) return
     const { heartbeats = [], alerts = [] } = Object.groupBy(
       notification.alerts.filter((labels) => matchAll(matchers, labels)),
       (labels) => (this.#isHeartbeat(labels) ? 'heartbeats' : 'alerts'),
@@ -120,7 +120,7 @@ export class Tally implements ActivityListener {
       this.#alert(labels.get('alertname')).symptoms.addFirstNotification(notification, labels)
   }
 
-  /** Returns how many notifications an integration has accepted in the period, and when it last did. */
+  /** Returns how many selected notifications an integration accepted in the period, and when it last accepted any. */
   acceptedBy(receiver: string, integration: string): Accepted {
     return this.#accepted.get(receiver)?.get(integration) ?? { count: 0, lastAt: 0 }
   }
@@ -152,13 +152,6 @@ export class Tally implements ActivityListener {
   #isHeartbeat(labels: LabelSet): boolean {
     const { heartbeats } = this.#options.config
     return isHeartbeatName(labels.get('alertname')) || heartbeats.some(({ matchers }) => matchAll(matchers, labels))
-  }
-
-  /** Whether the report counts a receiver: the one that was asked for, or a member of that rota. */
-  isSelected({ receiver }: { readonly receiver: string }): boolean {
-    const { config, receiver: wanted = receiver } = this.#options
-    const rota = config.rotas.get(wanted)
-    return receiver === wanted || (rota !== undefined && membersOf(rota).includes(receiver))
   }
 
   #alert(name: string): AlertRow {

@@ -32,8 +32,12 @@ export interface ReplayOptions {
   readonly onStep: (time: Instant) => boolean
 }
 
+interface SimulatedNotification extends ComparedNotification {
+  readonly groupKey: string
+}
+
 export interface Replay {
-  readonly simulated: readonly ComparedNotification[]
+  readonly simulated: readonly SimulatedNotification[]
   readonly failures: readonly WireComposeFailure[]
   /** Each time that alerts of a group have reached a step. */
   readonly escalations: readonly { readonly at: Instant; readonly receiver: string }[]
@@ -99,7 +103,7 @@ class ReplayResults {
    * fingerprints.
    */
   readonly episodes = new Map<Fingerprint, Episode>()
-  readonly simulated: ComparedNotification[] = []
+  readonly simulated: SimulatedNotification[] = []
   readonly failures = new Map<SimulatedAttempt['integration'], WireComposeFailure>()
   attempts = 0
 
@@ -127,6 +131,6 @@ class ReplayResults {
       if (hasEnded) resolved.push(episode)
       else firing.push(episode)
     }
-    this.simulated.push({ at, receiver, integration, firing, resolved })
+    this.simulated.push({ at, receiver, integration, groupKey: delivery.notification.groupKey, firing, resolved })
   }
 }

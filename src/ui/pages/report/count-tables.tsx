@@ -1,11 +1,13 @@
 // The figures of the report, by alert name and by receiver.
 
 import { t } from '@lingui/core/macro'
+import { useSearch } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import type { WireReport, WireReportCounts } from '../../../features/report/schema.ts'
 import { CardTable } from '../../components/card/card-table.tsx'
 import { TitledCard } from '../../components/card/titled-card.tsx'
 import { formatAge } from '../../components/time/format-time.ts'
+import type { SearchParams } from '../../url-search.ts'
 import { HistoryLink } from './history-link.tsx'
 import { Strip, StripAxis } from './report-charts.tsx'
 import classes from './report-page.module.css'
@@ -14,6 +16,9 @@ const maxAlerts = 50
 
 export function CountTables({ report }: { readonly report: WireReport }) {
   const more = report.alertCount - maxAlerts
+  const chosen = (useSearch({ strict: false }) as SearchParams).receiver?.at(-1) // parseUrlSearch returns SearchParams
+  // In a rota's report, a member's row has only what came through that rota.
+  const viewOf = (receiver: string) => (chosen && chosen !== receiver ? { search: receiver } : { receiver })
   if (report.alertCount === 0) return null
   return (
     <>
@@ -26,6 +31,7 @@ export function CountTables({ report }: { readonly report: WireReport }) {
           <Row
             key={alert.alertname}
             report={report}
+            name={alert.alertname || '–'}
             counts={alert}
             caused={alert.caused}
             view={{ alertname: alert.alertname }}
@@ -36,7 +42,13 @@ export function CountTables({ report }: { readonly report: WireReport }) {
       </Table>
       <Table title={t`By receiver`}>
         {report.receivers.map((counts) => (
-          <Row key={counts.receiver} report={report} counts={counts} view={{ receiver: counts.receiver }} />
+          <Row
+            key={counts.receiver}
+            report={report}
+            name={counts.receiver}
+            counts={counts}
+            view={viewOf(counts.receiver)}
+          />
         ))}
       </Table>
     </>
@@ -77,16 +89,17 @@ function Table({ title, note, axis, children }: TableProps) {
 interface RowProps {
   readonly report: WireReport
   readonly counts: WireReportCounts
-  readonly view: { readonly alertname: string } | { readonly receiver: string }
+  readonly name: string
+  readonly view: Partial<Record<'alertname' | 'receiver' | 'search', string>>
   readonly caused?: number
   readonly children?: ReactNode
 }
 
-function Row({ report, counts, caused, view, children }: RowProps) {
+function Row({ report, name, counts, caused, view, children }: RowProps) {
   const age = (duration: number | undefined): string => (duration === undefined ? '–' : formatAge(duration))
   return (
     <tr>
-      <th scope="row">{'alertname' in view ? view.alertname || '–' : view.receiver}</th>
+      <th scope="row">{name}</th>
       <td>{caused ?? '–'}</td>
       <td>
         <HistoryLink period={report} view={view}>

@@ -3,13 +3,22 @@
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { originOf } from '../../model/config-origin.ts'
 import { slowAfter } from '../../model/longest-waits.ts'
-import type { StoredEntry } from '../history/history-entry.ts'
+import { isEarlyAcknowledgement } from '../history/early-acknowledgement.ts'
+import type { HistoryKind, StoredEntry } from '../history/history-entry.ts'
 import { acknowledgedText } from '../history/history-text.ts'
 import type { ExplainDeps, Findings, Subject } from './explain-deps.ts'
 import { explainFromHistory, type PastDeps } from './explain-from-history.ts'
 import { explainLive } from './explain-live.ts'
 import { defined, isSameTarget, type Outcome } from './outcome.ts'
 import { wireTrace } from './wire-explanation.ts'
+
+const stateKinds: readonly HistoryKind[] = [
+  'alert firing',
+  'alert resolved',
+  'alert expired',
+  'alert acknowledged',
+  'acknowledgement ended',
+]
 
 /**
  * Explains a time before now. Rejects if the history cannot be read.
@@ -22,10 +31,7 @@ export async function explainPast(
 ): Promise<Findings> {
   const { facts, routing, ...recorded } = await explainFromHistory(deps, subject)
   const outcomes = await withOpenAttempts(deps, subject, recorded.outcomes)
-  const last = entries.find(({ kind }) =>
-    ['alert firing', 'alert acknowledged', 'acknowledgement ended'].includes(kind),
-  )
-  const acknowledgement = facts.state === 'firing' && last?.kind === 'alert acknowledged' ? last.details : undefined
+  const acknowledgement = facts.state === 'firing' ? lastAcknowledgement(entries)?.details : undefined
   const isInForce = acknowledgement !== undefined && !(Date.parse(acknowledgement.endsAt ?? '') <= subject.at)
   const additions = [{ sentences: isInForce ? [acknowledgedText(acknowledgement)] : [] }]
   if (routing === undefined) return { facts, outcomes, additions, groups: [] }
@@ -47,6 +53,14 @@ export async function explainPast(
     config: { file: config.file, loadedAt: isoTime(config.at) },
     groups: facts.state === 'firing' ? groups : [],
   }
+}
+
+/** Returns the acknowledgement of an alert's last firing, unless an entry has ended it. `entries` are newest first. */
+function lastAcknowledgement(entries: readonly StoredEntry[]): StoredEntry | undefined {
+  const [last, before] = entries.filter(({ kind }) => stateKinds.includes(kind))
+  if (last?.kind === 'alert acknowledged') return last
+  const isEarly = last?.kind === 'alert firing' && before?.kind === 'alert acknowledged'
+  return isEarly && isEarlyAcknowledgement(before.at, last.at) ? before : undefined
 }
 
 /** An attempt has its entry only when it has ended, or after `slowAfter`. */

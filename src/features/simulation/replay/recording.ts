@@ -4,6 +4,7 @@ import { groupKeyFor } from '../../../alerting/dispatch/group.ts'
 import { groupLabelsFor, matchRoutes, type Route } from '../../../alerting/routing/route.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Instant } from '../../../model/time/instant.ts'
+import { isEarlyAcknowledgement } from '../../history/early-acknowledgement.ts'
 import { never, type SimulatedAlert, type SimulatedSilence } from '../simulated-server.ts'
 import type { ReplayEntries, ReplayEntry } from './read-entries.ts'
 
@@ -70,6 +71,8 @@ class RecordingBuilder {
   /** The episodes that began before the start. */
   readonly #older = new Set<Episode>()
   readonly #episodes: Episode[] = []
+  /** The acknowledgements of alerts that did not fire. */
+  readonly #early = new Map<LabelSet, ReplayEntry>()
 
   constructor(start: Instant) {
     this.#start = start
@@ -103,8 +106,11 @@ class RecordingBuilder {
     this.#events.push(() => ({ at, silence }))
   }
 
-  #changeAcknowledgement(labels: LabelSet, { kind, at, endsAt }: ReplayEntry): void {
+  #changeAcknowledgement(labels: LabelSet, entry: ReplayEntry): void {
+    const { kind, at, endsAt } = entry
     const episode = this.#latest.get(labels)
+    if (kind === 'alert acknowledged' && episode?.endedAt !== never) this.#early.set(labels, entry)
+    else this.#early.delete(labels)
     if (episode === undefined) return
     const change = kind === 'alert acknowledged' ? { acknowledged: labels, endsAt } : { noLongerAcknowledged: labels }
     this.#events.push(() => ({ at: Math.max(at, episode.at), ...change }))
@@ -120,6 +126,9 @@ class RecordingBuilder {
   #fire(labels: LabelSet, entry: ReplayEntry): Episode {
     const episode = this.#open(labels, entry)
     this.#events.push(() => ({ at: episode.at, episode, endsAt: episode.endsAt }))
+    const early = this.#early.get(labels)
+    this.#early.delete(labels)
+    if (early && isEarlyAcknowledgement(early.at, entry.at)) this.#changeAcknowledgement(labels, early)
     return episode
   }
 

@@ -120,10 +120,23 @@ export function replacementsOf(member: string, active: readonly Override[]): rea
   const chain = [member]
   for (;;) {
     const own = active.filter(({ receiver }) => receiver === chain.at(-1))
-    const [latest] = own.sort((one, other) => other.createdAt - one.createdAt || (one.id < other.id ? 1 : -1))
+    const [latest] = own.sort((one, other) => (takesPriority(one, other) ? -1 : 1))
     if (latest === undefined || chain.includes(latest.by)) return chain.slice(1)
     chain.push(latest.by)
   }
+}
+
+/** Whether later overrides of the same member cover all that is left of an override at `now`. */
+export function isSuperseded(override: Override, all: readonly Override[], now: Instant): boolean {
+  const later = all.filter((other) => other.receiver === override.receiver && takesPriority(other, override))
+  let coveredUntil = Math.max(override.startsAt, now)
+  for (const { startsAt, endsAt } of later.sort((one, other) => one.startsAt - other.startsAt))
+    if (startsAt <= coveredUntil) coveredUntil = Math.max(coveredUntil, endsAt)
+  return coveredUntil >= override.endsAt
+}
+
+function takesPriority(one: Override, other: Override): boolean {
+  return one.createdAt === other.createdAt ? one.id > other.id : one.createdAt > other.createdAt
 }
 
 /**

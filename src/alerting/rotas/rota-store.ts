@@ -8,6 +8,7 @@ import {
   changesRota,
   dutyAt,
   isDuring,
+  isSuperseded,
   type Override,
   overridesOf,
   type Period,
@@ -191,6 +192,11 @@ export class RotaStore {
   rotasChangedBy(override: Override): readonly string[] {
     const near = this.#inForceDuring(override).filter(({ id }) => id !== override.id)
     return Array.from(this.#rotas).flatMap(([name, rota]) => (changesRota(override, rota, near) ? name : []))
+  }
+
+  /** Whether an override will have no further effect, because later ones of the same member cover its time. */
+  isSuperseded(override: Override): boolean {
+    return isSuperseded(override, this.#inForceDuring(override), this.#options.clock.now())
   }
 
   /** Adds an override, or returns why that is not possible. A start in the past counts as now. */

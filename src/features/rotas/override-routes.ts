@@ -14,6 +14,8 @@ import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { WireOverride, WirePostableOverride } from './schema.ts'
 
+type CheckedOverride = Override & { readonly problem?: string | undefined }
+
 const refusals = { 400: invalidRequest, 403: refusal('The role has bounds'), 500: unwrittenChange }
 
 export function overrideRoutes(rotas: RotaStore, scheduler: FairScheduler): readonly TocsinRoute[] {
@@ -24,7 +26,9 @@ export function overrideRoutes(rotas: RotaStore, scheduler: FairScheduler): read
       permission: 'read',
       summary: 'List the overrides',
       responses: { 200: { description: 'Those that have not ended, by their starts', schema: w.list(WireOverride) } },
-      handle: async () => ({ json: await runWithinBudget(listOverrides(rotas), scheduler.startJob()) }),
+      handle: async () => ({
+        json: await runWithinBudget(listOverrides(rotas, markSuperseded(rotas)), scheduler.startJob()),
+      }),
     }),
     defineRoute({
       method: 'POST',
@@ -66,20 +70,31 @@ export function overrideRoutes(rotas: RotaStore, scheduler: FairScheduler): read
   ]
 }
 
-/** Lists the overrides that have not ended. Yields after each. */
-export function* listOverrides(rotas: RotaStore): Generator<void, readonly WireOverride[], void> {
+/** Converts overrides, by default all that have not ended. Yields after each. */
+export function* listOverrides(
+  rotas: RotaStore,
+  overrides: Iterable<CheckedOverride> = rotas.overrides(),
+): Generator<void, readonly WireOverride[], void> {
   const listed: WireOverride[] = []
-  for (const override of rotas.overrides()) {
+  for (const override of overrides) {
     listed.push(wireOverride(override, rotas))
     yield
   }
   return listed
 }
 
-export function wireOverride(
-  override: Override & { readonly problem?: string | undefined },
-  rotas: RotaStore,
-): WireOverride {
+/**
+ * Only the list has this problem. The Status page and the log say of a problem that the replaced member is paged, which
+ * the later override prevents.
+ */
+function* markSuperseded(rotas: RotaStore): Generator<CheckedOverride> {
+  for (const override of rotas.overrides())
+    yield override.problem === undefined && rotas.isSuperseded(override)
+      ? { ...override, problem: `a later override of ${override.receiver} covers this period` }
+      : override
+}
+
+export function wireOverride(override: CheckedOverride, rotas: RotaStore): WireOverride {
   const { id, receiver, by, startsAt, endsAt, createdBy, comment, problem } = override
   const period = { startsAt: isoTime(startsAt), endsAt: isoTime(endsAt) }
   const effect = problem === undefined ? effectOf(override, rotas) : { problem }

@@ -6,6 +6,7 @@ import { flushesOf, isUnsentIn, nextNotification } from '../alerting/explain/gro
 import { LastNotification } from '../alerting/notification-log/last-notification.ts'
 import { entryKey, type LogEntry } from '../alerting/notification-log/log-entry.ts'
 import type { NotificationLog } from '../alerting/notification-log/notification-log.ts'
+import { onReceivedNotification } from '../alerting/notification-log/received-entries.ts'
 import type { ApiDeps, ClusterView, GroupView } from '../api/api-deps.ts'
 import type { LastResults, NotificationResult } from '../api/read-model/last-results.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -41,6 +42,22 @@ export function apiSources({ clock, coordinator, notificationLog, lastResults, m
     deliveryState: (receiver) => coordinator.deliveries.stateOf(receiver),
     integrationRecord: (integration) => lastResults.recordOf(integration),
   } satisfies Partial<ApiDeps>
+}
+
+/** Tells `lastResults` of the messages that other instances deliver from now on. */
+export function trackDeliveriesOfOthers({
+  clock,
+  coordinator,
+  notificationLog,
+  lastResults,
+  membership,
+}: Omit<Parts, 'hasLogins'>): void {
+  onReceivedNotification(notificationLog, clock.now(), (entry, last) => {
+    const integration = { receiver: entry.receiver, name: entry.integration, index: entry.index }
+    // Without `send_resolved`, the end of a group gets an entry although nothing is sent.
+    const isSent = !last.hold && (last.has('firing') || coordinator.deliveries.loops.sendsResolved(integration))
+    if (isSent && entry.sender !== membership.cluster.name) lastResults.sentByOther(integration, entry)
+  })
 }
 
 /** Returns all current groups as the API reads them. */

@@ -34,7 +34,7 @@ import { storageCounters, storageGauges } from '../platform/storage/storage-metr
 import { Logger } from '../platform/telemetry/logger.ts'
 import { MetricRegistry } from '../platform/telemetry/metric-registry.ts'
 import { readBuildInfo } from '../platform/version.ts'
-import { apiSources } from './api-sources.ts'
+import { apiSources, trackDeliveriesOfOthers } from './api-sources.ts'
 import { joinCluster, membershipMetrics, sharedTables } from './join-cluster.ts'
 import { openStores } from './open-stores.ts'
 import { localURL, resolveExternalURL } from './options/external-url.ts'
@@ -129,6 +129,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   })
   opened.defer(() => coordinator.close())
   const parts = { ...basics, ...stores, coordinator, membership }
+  trackDeliveriesOfOthers({ ...parts, lastResults })
   clock.onStep((by) => {
     for (const part of [alerts, silences, coordinator, notificationLog]) part.clockStepped(by)
   })

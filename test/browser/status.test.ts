@@ -188,6 +188,60 @@ receivers: [{ name: ${name}, webhook_configs: [{ url: '${service.url}' }] }]`
   expect(opened.complaints).toEqual([])
 })
 
+test('each state of a receiver has its dot, its text, and a card only if it has a problem', async () => {
+  await using opened = await open()
+  const { page } = opened
+  const ago = (minutes: number) => ({ at: new Date(Date.now() - minutes * 60_000).toISOString(), groupKey: '' })
+  const earlier = ago(20)
+  const later = ago(10)
+  const results = {
+    down: { lastFailed: { ...later, error: 'x' } },
+    refused: { lastFailed: { ...earlier, error: 'x' }, lastSentByOther: later },
+    partial: { lastFailed: { ...later, error: 'x', isPartial: true }, lastSent: later },
+    recovered: { lastFailed: { ...earlier, error: 'x' }, lastSent: later },
+    idle: { lastSent: earlier, lastSentByOther: later },
+  }
+  const json = Object.entries(results).map(([name, own]) => ({
+    name,
+    integrations: [{ name: 'email', index: 0, ...own }],
+  }))
+  await page.route(/\/tocsin\/v1\/receivers$/, (route) => route.fulfill({ json }))
+  await page.reload()
+  const rows = page.locator('tbody tr')
+  await rows.filter({ hasText: 'idle' }).waitFor()
+  expect((await rows.allInnerTexts()).map((text) => text.replace(/\s+/g, ' ').replace(/ Test History$/, ''))).toEqual([
+    'down email failing · nothing delivered yet',
+    'refused email failed on this replica · sent 10 m ago by another replica',
+    'partial email only partly sent · sent 10 m ago',
+    'recovered email sent 10 m ago failed 20 m ago',
+    'idle email sent 10 m ago by another replica',
+  ])
+  const dots = await rows
+    .locator('th')
+    .evaluateAll((cells) => cells.map((cell) => getComputedStyle(cell, '::before').backgroundColor))
+  const colorOf = (token: string) =>
+    page.evaluate((token) => {
+      const probe = document.body.appendChild(document.createElement('i'))
+      probe.style.color = `var(--${token})`
+      return getComputedStyle(probe).color
+    }, token)
+  expect(dots).toEqual(await Promise.all(['critical', 'warning', 'critical', 'good-text', 'good-text'].map(colorOf)))
+  const cards = page.locator('section', {
+    has: page.getByRole('link', { name: /^History of/ }),
+    hasNot: page.getByRole('table'),
+  })
+  expect(
+    await cards.evaluateAll((all) =>
+      all.map((card) => `${card.dataset.severity} ${card.querySelector('h2')?.firstChild?.textContent}`),
+    ),
+  ).toEqual([
+    'critical down is failing',
+    'warning refused failed on this replica, but another one has delivered since',
+    'warning partial was only partly notified',
+  ])
+  expect(await page.getByText(/Failed deliveries|dead letter/).count()).toBe(0)
+})
+
 describe('a dead letter', () => {
   /** Opens the Status page of a server whose receiver accepts the first `accepted` notifications, and no later one. */
   async function refusing(opened: AsyncDisposableStack, accepted: number, options = {}) {

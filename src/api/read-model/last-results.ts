@@ -36,6 +36,8 @@ export type NotificationResult =
 /** The last success and the last failure of an integration. */
 export interface IntegrationRecord {
   readonly lastSent?: { readonly at: Instant; readonly groupKey: string }
+  /** The last success of any other instance of the cluster. The other fields are only about this instance. */
+  readonly lastSentByOther?: { readonly at: Instant; readonly groupKey: string }
   readonly lastFailed?: {
     readonly at: Instant
     readonly groupKey: string
@@ -109,6 +111,12 @@ export class LastResults implements Disposable {
    */
   recordOf(integration: IntegrationRef): IntegrationRecord {
     return this.#records.get(keyOf('', integration)) ?? {}
+  }
+
+  /** Notes that another instance has delivered a notification. Its clock may be fast, and its news may come late. */
+  sentByOther(integration: IntegrationRef, { at, groupKey }: NonNullable<IntegrationRecord['lastSent']>): void {
+    if (at < (this.recordOf(integration).lastSentByOther?.at ?? 0)) return
+    this.#record(integration, { lastSentByOther: { at: Math.min(at, this.#clock.now()), groupKey } })
   }
 
   [Symbol.dispose](): void {

@@ -48,10 +48,12 @@ function wirePolicy(
 
 function wireRecord({
   lastSent,
+  lastSentByOther,
   lastFailed,
 }: IntegrationRecord): Omit<WireReceiverRecord['integrations'][number], 'name' | 'index'> {
   return {
     ...(lastSent === undefined ? {} : { lastSent: { ...lastSent, at: isoTime(lastSent.at) } }),
+    ...(lastSentByOther && { lastSentByOther: { ...lastSentByOther, at: isoTime(lastSentByOther.at) } }),
     ...(lastFailed === undefined ? {} : { lastFailed: { ...lastFailed, at: isoTime(lastFailed.at) } }),
   }
 }

@@ -126,6 +126,7 @@ export const WireReceiverRecord = w.component(
         name: w.text,
         index: w.number,
         lastSent: w.optional(w.object({ at: w.time, groupKey: w.text })),
+        lastSentByOther: w.optional(w.object({ at: w.time, groupKey: w.text }), 'The last success of another replica. `lastSent` and `lastFailed` are only about this one.'),
         lastFailed: w.optional(
           w.object({
             at: w.time,

@@ -1,16 +1,13 @@
 // Records the notifications that other instances of the cluster have sent, so that each instance has the history of the
 // whole cluster. An instance learns of them through the notification log.
 
-import { LastNotification } from '../../alerting/notification-log/last-notification.ts'
+import type { LastNotification } from '../../alerting/notification-log/last-notification.ts'
+import { onReceivedNotification } from '../../alerting/notification-log/received-entries.ts'
 import { integrationFields } from '../../model/integration-name.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import type { Duration } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { Services } from '../feature.ts'
 import type { HistoryQueue } from './queue/history-queue.ts'
-
-/** Each correction of an entry makes it one millisecond younger. It is no new notification. */
-const maxCorrections: Duration = 10
 
 type Sources = Pick<Services, 'clock' | 'alerts' | 'coordinator' | 'notificationLog'>
 
@@ -19,15 +16,8 @@ type Sources = Pick<Services, 'clock' | 'alerts' | 'coordinator' | 'notification
  * that time.
  */
 export function recordReceivedNotifications(queue: Pick<HistoryQueue, 'add'>, sources: Sources): void {
-  const startedAt = sources.clock.now()
-  sources.notificationLog.onMerge((entry, known) => {
+  onReceivedNotification(sources.notificationLog, sources.clock.now(), (entry, last) => {
     const { at, groupKey, receiver, integration: name, index, sender } = entry
-    const last = new LastNotification(entry)
-    const isCorrection =
-      known &&
-      at - known.at <= maxCorrections &&
-      (last.anyResolvedWhileSuppressed || (last.hold && new LastNotification(known).hold))
-    if (at < startedAt || isCorrection) return
     const integration = { receiver, name, index }
     const deliveryStatusOf = sources.coordinator.deliveries.statuses.of(groupKey, integration)
     const received = candidatesFor(last, sources).flatMap((labels) => {

@@ -41,7 +41,12 @@ async function startMembers(
 ): Promise<TocsinCluster> {
   await using started = new AsyncDisposableStack()
   const start = async (index: 0 | 1 | 2): Promise<AlertRouter> => {
-    const flags = ['--cluster.peer-timeout=5s', `--cluster.peer-name=member${index}`, ...flagsOf(index)]
+    const flags = [
+      '--cluster.peer-timeout=5s',
+      `--cluster.peer-name=member${index}`,
+      `--web.external-url=http://member${index}.example`,
+      ...flagsOf(index),
+    ]
     return started.use(await startRouter('tocsin', { configFile, directory: `${scratch.path}/member${index}`, flags }))
   }
   const routers = await Promise.all([start(0), start(1), start(2)])

@@ -42,3 +42,14 @@ test('a notification that has lost a part stands between failing and working one
     'mended working',
   ])
 })
+
+test.each([
+  ['working', { lastSentByOther: at(1) }],
+  ['failing', { lastSentByOther: at(1), lastFailed: { ...at(2), error: 'x' } }],
+  ['failed here', { lastSentByOther: at(3), lastFailed: { ...at(2), error: 'x' }, lastSent: at(1) }],
+  ['working', { lastSentByOther: at(3), lastFailed: { ...at(2), error: 'x' }, lastSent: at(4) }],
+])('with another replica, the state is %s after %j', (state, results) => {
+  expect(receiverRows([{ name: 'a', integrations: [{ name: 'email', index: 0, ...results }] }])).toMatchObject([
+    { state },
+  ])
+})

@@ -5,10 +5,11 @@ import type { WireReceiverRecord } from '../../../api/tocsin/schema.ts'
 type Integration = WireReceiverRecord['integrations'][number]
 
 /**
- * The states of a row in display order. `failing` means that the last notification failed, `partial` that it lost a
- * recipient or a field, `unused` that there was none yet, and `empty` that the receiver has no integrations.
+ * The states of a row in display order. `failing` means that the last notification failed, `failed here` that another
+ * replica has delivered since, `partial` that it lost a recipient or a field, `unused` that there was none yet, and
+ * `empty` that the receiver has no integrations.
  */
-const states = ['failing', 'partial', 'working', 'unused', 'empty'] as const
+const states = ['failing', 'failed here', 'partial', 'working', 'unused', 'empty'] as const
 
 export interface ReceiverRow {
   readonly receiver: string
@@ -29,9 +30,18 @@ export function receiverRows(records: readonly WireReceiverRecord[]): readonly R
   return rows.toSorted((a, b) => states.indexOf(a.state) - states.indexOf(b.state))
 }
 
-function stateOf({ lastSent, lastFailed }: Integration): ReceiverRow['state'] {
+/** Whether the last attempt of this server has failed, wholly or in part. */
+export function hasProblem({ state }: Pick<ReceiverRow, 'state'>): boolean {
+  return state === 'failing' || state === 'failed here' || state === 'partial'
+}
+
+/** Whether a result exists, and is later than another one, which need not exist. */
+export function isLater(one: Integration['lastSent'], other: Integration['lastSent']): boolean {
+  return one !== undefined && (other === undefined || Date.parse(one.at) > Date.parse(other.at))
+}
+
+function stateOf({ lastSent, lastSentByOther, lastFailed }: Integration): ReceiverRow['state'] {
   if (lastFailed?.isPartial && lastFailed.at === lastSent?.at) return 'partial'
-  if (lastFailed !== undefined && (lastSent === undefined || Date.parse(lastFailed.at) > Date.parse(lastSent.at)))
-    return 'failing'
-  return lastSent === undefined ? 'unused' : 'working'
+  if (isLater(lastFailed, lastSent)) return isLater(lastSentByOther, lastFailed) ? 'failed here' : 'failing'
+  return (lastSent ?? lastSentByOther) === undefined ? 'unused' : 'working'
 }

@@ -14,7 +14,7 @@ import { TextWithLinks } from '../../components/text/safe-link.tsx'
 import { Age } from '../../components/time/times.tsx'
 import { useIdentity } from '../../identity/use-identity.ts'
 import { ReceiverTestDialog, type TestTarget } from './deliveries/receiver-test-dialog.tsx'
-import { type ReceiverRow, receiverRows } from './receiver-rows.ts'
+import { isLater, type ReceiverRow, receiverRows } from './receiver-rows.ts'
 import classes from './status-page.module.css'
 
 export function ReceiversSection() {
@@ -58,12 +58,17 @@ function Row(row: ReceiverRow) {
 
 function LastResult({ integration, onCall, state }: ReceiverRow) {
   if (integration === undefined) return onCall === undefined ? t`notifies no one` : t`${onCall} is on call`
-  const { lastSent, lastFailed } = integration
+  const { lastSent, lastSentByOther, lastFailed } = integration
   return (
     <>
       {state === 'failing' && <span className="critical-text">{t`failing`} · </span>}
+      {state === 'failed here' && <span className="warning-text">{t`failed on this replica`} · </span>}
       {state === 'partial' && <span className="critical-text">{t`only partly sent`} · </span>}
-      {lastSent === undefined ? (
+      {lastSentByOther && state !== 'partial' && isLater(lastSentByOther, lastSent) ? (
+        <Trans>
+          sent <Age at={lastSentByOther.at} /> ago by another replica
+        </Trans>
+      ) : lastSent === undefined ? (
         t`nothing delivered yet`
       ) : (
         <Trans>

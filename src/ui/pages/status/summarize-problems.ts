@@ -5,7 +5,7 @@ import { plural, t } from '@lingui/core/macro'
 import type { WireOperation } from '../../../api/tocsin/operation-schema.ts'
 import type { WireReceiverRecord } from '../../../api/tocsin/schema.ts'
 import type { ConditionName } from '../../../model/conditions.ts'
-import { receiverRows } from './receiver-rows.ts'
+import { hasProblem, type ReceiverRow, receiverRows } from './receiver-rows.ts'
 
 interface ProblemSources {
   readonly receivers: readonly WireReceiverRecord[]
@@ -27,17 +27,25 @@ export function summarizeProblems({
   readonly count: number
   readonly text: string
 } {
-  const failing = new Set(
-    receiverRows(receivers).flatMap(({ receiver, state }) =>
-      state === 'failing' || state === 'partial' ? [receiver] : [],
-    ),
-  ).size
+  const { here = [], everywhere = [] } = Object.groupBy(receiverRows(receivers).filter(hasProblem), ({ state }) =>
+    state === 'failed here' ? 'here' : 'everywhere',
+  )
+  const namesOf = (rows: readonly ReceiverRow[]) => new Set(rows.map(({ receiver }) => receiver))
+  const failing = namesOf(everywhere).size
+  const failedHere = namesOf([...here, ...everywhere]).size - failing
   const parts = config.parts?.filter(({ error }) => error !== undefined).length ?? 0
   const has = (...some: readonly ConditionName[]): number => Number(some.some((rule) => rules.includes(rule)))
   const problems = [
     { count: has('TocsinAlertsRefused'), text: t`alerts are being rejected` },
     { count: has('TocsinAlertsArriveEnded'), text: t`alerts arrive already expired` },
     { count: failing, text: plural(failing, { one: '# failing receiver', other: '# failing receivers' }) },
+    {
+      count: failedHere,
+      text: plural(failedHere, {
+        one: '# receiver failed on this replica',
+        other: '# receivers failed on this replica',
+      }),
+    },
     { count: deadLetters, text: plural(deadLetters, { one: '# dead letter', other: '# dead letters' }) },
     { count: config.refused === undefined ? 0 : 1, text: t`configuration rejected` },
     { count: has('TocsinWebConfigurationRefused'), text: t`web configuration invalid` },

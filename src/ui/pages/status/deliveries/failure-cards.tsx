@@ -48,6 +48,7 @@ function FailureCard({
   const errors = byError(shown, current?.error)
   const titles: Partial<Record<Failure['state'], string>> = {
     failing: t`${receiver} is failing`,
+    'failed here': t`${receiver} failed on this replica, but another one has delivered since`,
     partial: t`${receiver} was only partly notified`,
     working: t`${receiver} works again, but has dead letters`,
     removed: t`${receiver} has dead letters from a removed integration`,

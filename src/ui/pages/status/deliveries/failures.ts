@@ -3,7 +3,7 @@
 import type { WireReceiverRecord } from '../../../../api/tocsin/schema.ts'
 import type { WireDeadLetter } from '../../../../features/dead-letters/schema.ts'
 import { targetLabel } from '../../../../model/integration-name.ts'
-import { type ReceiverRow, receiverRows } from '../receiver-rows.ts'
+import { hasProblem, type ReceiverRow, receiverRows } from '../receiver-rows.ts'
 
 /** An integration that is failing, or has dead letters, or both. */
 export interface Failure extends Pick<WireDeadLetter, 'receiver' | 'integration'> {
@@ -24,7 +24,7 @@ export function findFailures(
   const failures: Failure[] = []
   for (const { receiver, integration, state } of receiverRows(records)) {
     if (integration === undefined) continue
-    const current = state === 'failing' || state === 'partial' ? integration.lastFailed : undefined
+    const current = hasProblem({ state }) ? integration.lastFailed : undefined
     const letters = unclaimed.get(targetLabel(receiver, integration)) ?? []
     unclaimed.delete(targetLabel(receiver, integration))
     if (current || letters.length > 0) failures.push({ receiver, integration, state, current, letters })

@@ -103,7 +103,9 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
               checked={view.hasUnchanged}
               onChange={() => onChange({ hasUnchanged: !view.hasUnchanged })}
             />
-            {t`Also show checks that sent nothing`}
+            {view.topic === 'everything'
+              ? t`Also show groups, and checks that sent nothing`
+              : t`Also show checks that sent nothing`}
           </label>
         )}
       </div>

@@ -36,10 +36,11 @@ test.each<[string, string]>([
   expect(readHistoryView(writeHistoryView(view))).toEqual(view)
 })
 
-test('flushes at which nothing had changed are left out until someone asks for them', () => {
+test('groups, and flushes at which nothing had changed, are left out until someone asks for them', () => {
   const kindsOf = (url: string) => historyParameters(readHistoryView(parseUrlSearch(url)), now).getAll('kind')
   const unchanged = 'notification unnecessary'
-  expect([...kindsOf(''), unchanged].sort()).toEqual(historyKinds.toSorted())
+  expect([...kindsOf(''), unchanged, 'group opened', 'group closed'].sort()).toEqual(historyKinds.toSorted())
+  expect(kindsOf('?unchanged=true')).toEqual([])
   expect(kindsOf('?show=notifications')).not.toContain(unchanged)
   expect(kindsOf('?show=notifications&unchanged=true')).toContain(unchanged)
 })

@@ -78,12 +78,15 @@ const allKinds: readonly HistoryKind[] = [
   ...new Set<HistoryKind>([...Object.values(kindsOfTopic).flat(), 'group opened', 'group closed']),
 ]
 
-/** Each group has such an entry after nearly every flush, so they would hide what has happened. */
-const unchangedKind: HistoryKind = 'notification unnecessary'
+/**
+ * These would hide what has happened. Nearly every flush sends nothing, and each resend of a resolved alert opens and
+ * closes its group.
+ */
+const quietKinds: readonly HistoryKind[] = ['notification unnecessary', 'group opened', 'group closed']
 
-/** Whether a topic has entries about flushes at which nothing had changed. */
+/** Whether a topic has entries that are shown only on request. */
 export function canHaveUnchanged(topic: HistoryTopic): boolean {
-  return topic === 'everything' || kindsOfTopic[topic].includes(unchangedKind)
+  return topic === 'everything' || kindsOfTopic[topic].some((kind) => quietKinds.includes(kind))
 }
 
 /** `exact` is the time from `from` to `to`. All other ranges end now. */
@@ -97,7 +100,7 @@ export interface HistoryView {
   /** Words that the entries contain. */
   readonly search: string
   readonly topic: HistoryTopic
-  /** Whether to show the flushes that sent nothing because nothing had changed. */
+  /** Whether to show the flushes that sent nothing because nothing had changed, and when groups opened and closed. */
   readonly hasUnchanged: boolean
   /** The exact name of a receiver. '' selects all receivers. */
   readonly receiver: string
@@ -167,7 +170,7 @@ export function historyParameters(view: HistoryView, now: Instant): URLSearchPar
 /** An empty list selects all kinds. */
 function kindsOf({ topic, hasUnchanged }: HistoryView): readonly HistoryKind[] {
   if (hasUnchanged) return topic === 'everything' ? [] : kindsOfTopic[topic]
-  return (topic === 'everything' ? allKinds : kindsOfTopic[topic]).filter((kind) => kind !== unchangedKind)
+  return (topic === 'everything' ? allKinds : kindsOfTopic[topic]).filter((kind) => !quietKinds.includes(kind))
 }
 
 /** The fields have no seconds, so a range that ends at 09:51 includes that whole minute. */
@@ -204,7 +207,13 @@ export function relaxationsOf(view: HistoryView): readonly Relaxation[] {
       change: { topic: 'everything' },
     },
     !view.hasUnchanged &&
-      canHaveUnchanged(topic) && { text: t`Include checks that sent nothing`, change: { hasUnchanged: true } },
+      canHaveUnchanged(topic) && {
+        text:
+          topic === 'everything'
+            ? t`Include groups, and checks that sent nothing`
+            : t`Include checks that sent nothing`,
+        change: { hasUnchanged: true },
+      },
     range !== 'all' && { text: t`Search all time`, change: anyTime },
   ]
   return relaxations.filter((each) => each !== false)

@@ -135,6 +135,11 @@ describe('the page', () => {
         .locator(`li > div > :nth-child(${column})`)
         .evaluateAll((cells) => cells.map((cell) => cell.getBoundingClientRect().x))
     expect([new Set(await edges(2)).size, new Set(await edges(3)).size]).toEqual([1, 1])
+    const starts = await tree
+      .locator('li > div > :first-child > :first-child')
+      .evaluateAll((tags) => tags.map((tag) => tag.getBoundingClientRect().x))
+    const [root = 0, child = 0, grandchild = 0] = starts
+    expect([child > root, grandchild > child, starts[4]]).toEqual([true, true, child])
     await page.getByText('muted during weekend').waitFor()
     await fixture.fire({ labels: { alertname: 'New', team: 'day' } })
     await page.locator('li', { hasText: 'active only during office' }).getByText('1 alert').last().waitFor()
@@ -197,6 +202,21 @@ describe('the page', () => {
     expect(await tree.getByRole('link', { name: /\d alert/ }).count()).toBe(0)
     await tree.getByRole('link', { name: 'db', exact: true }).click()
     await expect.poll(() => hash(opened.page)).toMatch(/^#\/alerts\?.*receiver=db/)
+  })
+
+  test("names a route's escalation, and a receiver that is named after its integration once", async () => {
+    await using own = await pageFixture({
+      configuration: `
+route: { receiver: webhook, escalate: [{ after: 15m, receiver: lead }] }
+receivers: [${['webhook', 'lead'].map((name) => `{ name: ${name}, webhook_configs: [{ url: '${sink.url}' }] }`)}]`,
+    })
+    const { page } = await own.open('/routes?filter={team="db"}')
+    await expect
+      .poll(() => result(page))
+      .toMatch(/^Notifies webhook Show the route .* Escalation, unless acknowledged lead after 15 m /)
+    expect((await matched(page, 'target'))[0]).toMatch(
+      /^all alerts webhook notified one group.*escalates to lead after 15 m/,
+    )
   })
 
   test('takes the labels of an alert', async () => {

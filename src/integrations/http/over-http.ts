@@ -12,6 +12,7 @@ import { secretsOfUrl } from '../../platform/network/secrets/find-secrets.ts'
 import { redact } from '../../platform/network/secrets/redact.ts'
 import type { Attempt, Compose, Send, SendResult } from '../contract.ts'
 import type { EntryConfig } from '../entry-members.ts'
+import { withAdvice } from '../with-advice.ts'
 import { classifyByStatus } from './classify-response.ts'
 import { adviceFor, lineBreakAdvice, lossByRedirect } from './http-advice.ts'
 
@@ -105,7 +106,7 @@ export async function sendOnce<C extends EntryConfig>(
     const advice = handling.advise?.(response, attempt.config) ?? adviceFor(response, attempt.config)
     const advised = {
       ...result,
-      error: advice === undefined ? error : `${error.trimEnd()}; ${advice}`,
+      error: withAdvice(error, advice),
       ...(gatewayFailures.includes(response.status) && { mayHaveArrived: true as const }),
     }
     const isInMilliseconds = response.status === 429 && countsMilliseconds(request, response)

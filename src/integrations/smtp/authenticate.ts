@@ -6,6 +6,7 @@ import { createHmac } from 'node:crypto'
 import XOAuth2 from 'nodemailer/lib/xoauth2'
 import { bytesOf } from '../../formats/go/text/go-string.ts'
 import { createRedactor } from '../../platform/network/secrets/redact.ts'
+import { withAdvice } from '../with-advice.ts'
 import { SessionError } from './session-error.ts'
 import { loginWithoutTlsAdvice } from './smtp-advice.ts'
 import { isBusy, type SmtpReply } from './smtp-reply.ts'
@@ -73,8 +74,8 @@ export async function authenticate(
   }
   const reason = withoutSecrets(explanation ? `${reply.text} (${explanation})` : reply.text)
   const isRefused = reply.status >= 500
-  const mend = isRefused ? `; ${adviceFor(mechanism, reply, server)}` : ''
-  throw new SessionError(`AUTH ${mechanism.name} was refused: ${reason}${mend}`, {
+  const advice = isRefused ? adviceFor(mechanism, reply, server) : undefined
+  throw new SessionError(withAdvice(`AUTH ${mechanism.name} was refused: ${reason}`, advice), {
     isBusy: isBusy(reply),
     refused: isRefused ? 'login' : isBusy(reply) ? undefined : 'login for now',
   })

@@ -14,6 +14,7 @@ import { reportIfBug } from '../../platform/bug-reports.ts'
 import { runAfterCallback } from '../../platform/event-loop/next-iteration.ts'
 import { abortError, type Step } from '../../platform/network/connection-step.ts'
 import type { MailServer, OutgoingMail, RefusedRecipient } from '../mail.ts'
+import { withAdvice } from '../with-advice.ts'
 import { authenticate, type Credentials, isLocalhost } from './authenticate.ts'
 import { explainSessionFailure, greet } from './greet.ts'
 import { tlsOptionsFor } from './open-socket.ts'
@@ -241,7 +242,7 @@ export class SmtpSession {
   #refusalText(what: string, reply: SmtpReply, otherAdvice?: string): string {
     const couldEncrypt = !this.#connection.secure && this.#extensions.has('STARTTLS')
     const advice = accessAdvice(reply, { couldEncrypt, login: this.#login }) ?? otherAdvice
-    return `${what} was refused: ${reply.text}${advice === undefined ? '' : `; ${advice}`}`
+    return withAdvice(`${what} was refused: ${reply.text}`, advice)
   }
 
   /** What the session waits for, or has waited for last. */

@@ -25,7 +25,9 @@ export function summarizeReceivers(
   const summaryOf = ({ name, integrations, onCall: member }: WireReceiverRecord): ReceiverSummary => {
     const onCall = isNow ? member : undefined
     const kinds = [...new Set(integrations.map((each) => each.name))].join(', ')
-    const text = onCall ? t`${onCall} is on call` : member ? t`rota` : kinds || t`notifies no one`
+    // A receiver is often named after its only integration.
+    const own = kinds === name ? '' : kinds || t`notifies no one`
+    const text = onCall ? t`${onCall} is on call` : member ? t`rota` : own
     return { text, notifies: member !== undefined || kinds !== '', isFailing: failing.has(onCall ?? name), onCall }
   }
   return new Map(records.map((record) => [record.name, summaryOf(record)]))

@@ -127,7 +127,10 @@ const pictures: readonly Picture[] = [
       await page.getByRole('button', { name: 'Simulate' }).click()
       await page.getByRole('table', { name: 'By receiver' }).waitFor()
       await page.getByRole('list', { name: 'Routes' }).getByText('blackhole').nth(1).waitFor()
-      await page.getByRole('table', { name: 'By receiver' }).scrollIntoViewIfNeeded()
+      // On a phone, the result is below the editor.
+      const verdict = page.getByRole('status', { name: /notifications/ })
+      if ((page.viewportSize()?.width ?? 0) < 600)
+        await verdict.evaluate((element) => window.scrollBy(0, element.getBoundingClientRect().top - 140))
     },
   },
   {

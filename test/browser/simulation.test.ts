@@ -63,6 +63,15 @@ test('the editor is only loaded with its page, and starts with the configuration
   expect(await hasEditorCode()).toBe(true)
   await button(page, 'Simulate').click()
   await page.getByText('No difference.').waitFor()
+  const columns = () => page.getByRole('table', { name: 'By receiver' }).getByRole('columnheader').allInnerTexts()
+  expect((await columns()).slice(1, 3)).toEqual(['Running', 'Edited'])
+  await page.getByText('Failures, fallbacks, overrides and Escalate now are not replayed.').waitFor()
+  await page.getByLabel('Compare with').selectOption('What was sent')
+  expect(await columns()).toContain('Running')
+  const [request] = await Promise.all([page.waitForRequest(/simulation\?/), button(page, 'Simulate').click()])
+  expect(request.url()).toContain('compare_with=sent')
+  await expect.poll(async () => (await columns()).slice(1, 3)).toEqual(['Sent', 'Simulated'])
+  expect(await page.getByText('are not replayed').count()).toBe(0)
   expect(opened.complaints).toEqual([])
 })
 
@@ -148,6 +157,34 @@ test('a count of the first hundred alerts is not shown as their total', async ()
     .waitFor()
   await page.getByText('at least 100 alerts: db-0, db-1, db-2').waitFor()
   await page.getByText('Overrides are not replayed').waitFor()
+})
+
+test.each([
+  ['flood', 'stopped early, because the configuration causes a flood'],
+  ['timeout', 'stopped early, because it took too long'],
+  ['running floods', 'the running configuration causes a flood'],
+])('a simulation that has stopped with %s says so, and lists the changed receivers first', async (stopped, text) => {
+  await using opened = await fixture.open('/simulation')
+  const { page } = opened
+  const counts = { sent: 1, simulated: 1, removed: 0, added: 0, moved: 0 }
+  const receivers = [
+    { ...counts, receiver: 'same' },
+    { ...counts, receiver: 'later', moved: 1 },
+  ]
+  await page.route(/\/v1\/simulation\?/, async (route) => {
+    expect(route.request().url()).toContain('compare_with=running')
+    const { result } = JSON.parse((await (await route.fetch()).text()).trim().split('\n').at(-1) ?? '')
+    await route.fulfill({
+      contentType: 'application/jsonl',
+      body: `${JSON.stringify({ result: { ...result, stopped, receivers } })}\n`,
+    })
+  })
+  await button(page, 'Simulate').click()
+  await page.getByText(text).waitFor()
+  const names = () => page.getByRole('table', { name: 'By receiver' }).getByRole('rowheader').allInnerTexts()
+  expect(await names()).toEqual(['later'])
+  await button(page, 'Show 1 more').click()
+  expect(await names()).toEqual(['later', 'same'])
 })
 
 test('a long simulation shows its progress, and can be cancelled', async () => {

@@ -25,6 +25,10 @@ export const WireConfigCheck = w.component('ConfigCheck', 'What is wrong with a 
 })
 export type WireConfigCheck = w.Json<typeof WireConfigCheck>
 
+/** What a simulation is compared with: the notifications that were sent, or a replay of the running configuration. */
+export const baselines = ['sent', 'running'] as const
+export type Baseline = (typeof baselines)[number]
+
 export const WireSimulationProgress = w.component('SimulationProgress', undefined, {
   phase: v.picklist(['reading', 'simulating']),
   entries: w.about(w.number, 'How many entries of the history have been read.'),
@@ -73,27 +77,33 @@ export const WireComposeFailure = w.component('ComposeFailure', undefined, {
 })
 export type WireComposeFailure = w.Json<typeof WireComposeFailure>
 
-export const WireSimulation = w.component('Simulation', 'How what a configuration would have sent differs from what was sent.', {
-  from: w.text,
-  to: w.text,
-  stopped: w.optional(
-    v.picklist(['flood', 'timeout']),
-    'Why the simulation has ended early, at `to`: it caused too many notifications, or took too long. Absent if it is complete.',
-  ),
-  events: w.about(w.number, 'How many times an alert fired or ended, or a silence changed.'),
-  total: WireNotificationCounts,
-  receivers: w.list(WireReceiverCounts),
-  hours: w.about(w.list(WireHourCounts), 'The hours with notifications, in order. They begin when they do in UTC.'),
-  noLongerNotified: w.about(WireAffectedAlerts, 'Alerts of which a receiver was notified, and no receiver would have been.'),
-  newlyNotified: w.about(WireAffectedAlerts, 'Alerts of which no receiver was notified, and one would have been.'),
-  rerouted: w.about(WireAffectedAlerts, 'Alerts of which other receivers would have been notified than were.'),
-  escalations: w.about(w.list(w.object({ receiver: w.text, count: w.number })), 'How often alerts of a group would have been escalated, for each receiver of a step.'),
-  failures: w.about(w.list(WireComposeFailure), 'The integrations whose messages cannot be composed, mostly because of a template.'),
-  caveats: w.about(
-    w.list(v.picklist(['config changed', 'receivers failed', 'cluster', 'older alerts', 'overrides'])),
-    'What may cause differences that the configuration does not cause.',
-  ),
-})
+export const caveatNames = ['config changed', 'receivers failed', 'cluster', 'older alerts', 'overrides', 'escalate now'] as const
+
+export const WireSimulation = w.component(
+  'Simulation',
+  'How what a configuration would have sent differs from what was sent. With `compare_with=running`, "sent" means: by a replay of the running configuration.',
+  {
+    from: w.text,
+    to: w.text,
+    stopped: w.optional(
+      v.picklist(['flood', 'running floods', 'timeout']),
+      'Why the simulation has ended early, at `to`: it caused too many notifications, only the running configuration did (with `compare_with=running`), or it took too long. Absent if it is complete.',
+    ),
+    events: w.about(w.number, 'How many times an alert fired or ended, or a silence changed.'),
+    total: WireNotificationCounts,
+    receivers: w.list(WireReceiverCounts),
+    hours: w.about(w.list(WireHourCounts), 'The hours with notifications, in order. They begin when they do in UTC.'),
+    noLongerNotified: w.about(WireAffectedAlerts, 'Alerts of which a receiver was notified, and no receiver would have been.'),
+    newlyNotified: w.about(WireAffectedAlerts, 'Alerts of which no receiver was notified, and one would have been.'),
+    rerouted: w.about(WireAffectedAlerts, 'Alerts of which other receivers would have been notified than were.'),
+    escalations: w.about(w.list(w.object({ receiver: w.text, count: w.number })), 'How often alerts of a group would have been escalated, for each receiver of a step.'),
+    failures: w.about(
+      w.list(WireComposeFailure),
+      'The integrations whose messages cannot be composed, mostly because of a template. With `compare_with=running`, only new errors.',
+    ),
+    caveats: w.about(w.list(v.picklist(caveatNames)), 'What may cause differences that the configuration does not cause. Empty with `compare_with=running`.'),
+  },
+)
 export type WireSimulation = w.Json<typeof WireSimulation>
 
 export const WireSimulationMessage = w.named(

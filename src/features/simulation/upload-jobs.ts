@@ -40,10 +40,11 @@ export function uploadJobs(clock: Pick<Clock, 'now'>): SimulationJobs {
         externalURL,
       )
     }),
-    simulateUpload: withSmallResult(async ({ from, to, timeout, isClustered, ...upload }, callBack) => {
+    simulateUpload: withSmallResult(async ({ from, to, timeout, isClustered, running, ...upload }, callBack) => {
       const config = withPartsInForce(decodeUpload(upload), upload)
       return simulateHistory({
         config,
+        running: running && withPartsInForce(decodeUpload(running), running),
         history: { ...serverSource(callBack), isClustered },
         from,
         to,

@@ -10,6 +10,8 @@ const maxListedAlerts = 20
 const stops = {
   flood:
     'The simulation stopped at that point because the configuration causes a flood of notifications. Check group_interval and repeat_interval.',
+  'running floods':
+    'The simulation stopped at that point because the running configuration causes a flood of notifications.',
   timeout: 'The simulation stopped at that point because it took too long. Check group_interval, or raise --timeout.',
 }
 
@@ -22,6 +24,7 @@ const caveats = {
   'older alerts': 'Some alerts were already firing before the replayed period. Their notification times may differ.',
   overrides:
     'A member of a rota covered for another. Overrides are not replayed, so such swaps may appear as differences.',
+  'escalate now': 'Someone used Escalate now. That is not replayed, so its notifications may appear as differences.',
 }
 
 /** The summary, and then the differences from the most to the least important. */

@@ -3,6 +3,7 @@
 
 import { createReadStream } from 'node:fs'
 import { PassThrough } from 'node:stream'
+import * as v from 'valibot'
 import { invalidRequest, problem } from '../../../api/api-route.ts'
 import { type ApiResponse, errorResponse, jsonResponse, problemResponse } from '../../../api/response/api-response.ts'
 import { type BodyFormat, defineRoute, type TocsinRoute, timeParameter } from '../../../api/tocsin/tocsin-route.ts'
@@ -13,7 +14,7 @@ import { WorkerBusyError, WorkerEndedError } from '../../../platform/event-loop/
 import { packageFile } from '../../../platform/package-files.ts'
 import { historyIsOff, withoutHistory } from '../../history/history-routes.ts'
 import { WirePreview } from '../preview/schema.ts'
-import { WireConfigCheck, WireEditableConfig, WireSimulationMessage } from '../schema.ts'
+import { baselines, WireConfigCheck, WireEditableConfig, WireSimulationMessage } from '../schema.ts'
 import type { SimulationWorkers, SimulationWorkersOptions } from './simulation-workers.ts'
 
 const yamlBody: BodyFormat = {
@@ -76,6 +77,10 @@ export function simulationRoutes(
       query: {
         from: timeParameter('The start of the time range. By default, a day before its end.', badRange),
         to: timeParameter('The end of the time range. By default, now.', badRange),
+        compare_with: w.optional(
+          v.picklist(baselines, 'must be sent or running'),
+          '`sent`, the default, compares with the notifications that were sent. `running` compares with a replay of the running configuration, which takes twice as long, but shows only what the change causes.',
+        ),
       },
       body: w.text,
       bodyFormat: yamlBody,
@@ -91,10 +96,10 @@ export function simulationRoutes(
       handle({ query, body: text, untilClosed }) {
         if (history === undefined) return historyIsOff
         const to = Math.min(query.to ?? Number.POSITIVE_INFINITY, clock.now())
-        const { from = to - day } = query
+        const { from = to - day, compare_with: baseline = 'sent' } = query
         if (from >= to) return errorResponse(400, badRange)
         return progressResponse(
-          (send) => simulator.simulate({ text, from, to }, untilClosed(), (progress) => send({ progress })),
+          (send) => simulator.simulate({ text, from, to, baseline }, untilClosed(), (progress) => send({ progress })),
           describe,
         )
       },

@@ -16,14 +16,14 @@ import { type CloneableConfig, toCloneableConfig } from '../../../platform/netwo
 import type { WireHistoryEntry } from '../../history/schema.ts'
 import type { HistoryReader } from '../../history/searchable-history.ts'
 import type { WirePreview } from '../preview/schema.ts'
-import type { WireConfigCheck, WireSimulation, WireSimulationProgress } from '../schema.ts'
+import type { Baseline, WireConfigCheck, WireSimulation, WireSimulationProgress } from '../schema.ts'
 import { processPool } from './worker-process.ts'
 
 const maxCheckTime: Duration = 30 * second
 
 /**
- * After this time, a simulation ends with what it has found. A process that has not answered a minute later is
- * terminated.
+ * After this time, a replay ends with what it has found. A process that has not answered a minute after its last replay
+ * should have ended is terminated.
  */
 const maxSimulationTime: Duration = 5 * minute
 
@@ -35,6 +35,7 @@ export interface SimulationRequest {
   readonly text: string
   readonly from: Instant
   readonly to: Instant
+  readonly baseline: Baseline
 }
 
 /** An uploaded configuration, and all that it may use of the server. */
@@ -81,7 +82,12 @@ export type SimulationJobs = {
     callBack: CallBack,
   ): Promise<WirePreview>
   simulateUpload(
-    input: Upload & SimulationRequest & { readonly timeout: Duration; readonly isClustered: boolean },
+    input: Upload &
+      Pick<SimulationRequest, 'from' | 'to'> & {
+        readonly running: Upload | undefined
+        readonly timeout: Duration
+        readonly isClustered: boolean
+      },
     callBack: CallBack,
   ): Promise<WireSimulation>
 }
@@ -150,25 +156,29 @@ export class SimulationWorkers implements AsyncDisposable {
 
   /** Also rejects if the configuration is invalid. */
   simulate(
-    request: SimulationRequest,
+    { text, baseline, ...range }: SimulationRequest,
     signal: AbortSignal,
     onProgress: (progress: WireSimulationProgress) => void,
   ): Promise<WireSimulation> {
     const { isClustered } = this.#options
-    const input = { ...request, ...this.#upload(request.text), timeout: maxSimulationTime, isClustered: isClustered() }
+    const running = baseline === 'running' ? this.inForce({ prefersDefaults: true }) : undefined
+    const input = { ...range, ...this.#upload(text), running, timeout: maxSimulationTime, isClustered: isClustered() }
     return this.#simulations.run('simulateUpload', input, {
       signal,
       onCall: this.answerCalls(onProgress),
-      maxTime: maxSimulationTime + minute,
+      maxTime: (running ? 2 : 1) * maxSimulationTime + minute,
       isLarge: true,
     })
   }
 
-  /** What another feature needs to replay the configuration in force in a process of its own. */
-  inForce(): Upload {
+  /**
+   * What a process needs to replay the configuration in force.
+   * @param options.prefersDefaults makes `${WAIT:-30s}` mean 30s, as in an upload, so that an unchanged copy is equal
+   */
+  inForce({ prefersDefaults = false } = {}): Upload {
     const upload = this.#upload(this.#options.config().textWithoutSecrets())
     const isUsed = (name: string): boolean =>
-      [upload.snapshot, upload.overlay?.text].some((text) => text?.includes(`\${${name}`))
+      [upload.snapshot, upload.overlay?.text].some((text) => text?.includes(`\${${name}${prefersDefaults ? '}' : ''}`))
     const variables = Object.entries(upload.expandsEnvironment ? process.env : {}).filter(([name]) => isUsed(name))
     return { ...upload, variables: Object.fromEntries(variables) }
   }

@@ -29,6 +29,7 @@ const otherKinds: readonly HistoryKind[] = [
   'notification sent',
   'attempt failed',
   'notification failed',
+  'escalation requested',
   'config loaded',
 ]
 

@@ -1,16 +1,16 @@
 // Finds out what a configuration would have sent: reads the history, replays its alerts and silences, and compares the
-// notifications.
+// notifications with those that were sent, or with a replay of the running configuration.
 
 import type { Config } from '../../../alerting/config/config.ts'
 import { walkRoutes } from '../../../alerting/routing/route.ts'
 import { isoTime } from '../../../api/tocsin/iso-time.ts'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
-import type { WireSimulation, WireSimulationProgress } from '../schema.ts'
+import { caveatNames, type WireComposeFailure, type WireSimulation, type WireSimulationProgress } from '../schema.ts'
 import { compareWithHistory, tolerance } from './compare-with-history.ts'
 import type { HistorySource } from './history-source.ts'
 import { inputKinds, type ReplayEntry, readEntries } from './read-entries.ts'
-import { recordingOf } from './recording.ts'
+import { type Recording, recordingOf } from './recording.ts'
 import { type Replay, replayRecording } from './replay-recording.ts'
 
 /**
@@ -23,12 +23,14 @@ const progressInterval: Duration = 200
 
 export interface SimulateOptions {
   readonly config: Config
+  /** If set, a replay of this configuration takes the place of what was sent. */
+  readonly running?: Config | undefined
   readonly history: HistorySource
   readonly from: Instant
   readonly to: Instant
   /** The real time. */
   readonly clock: Pick<Clock, 'now'>
-  /** After this much real time, the simulation ends with what it has found. */
+  /** After this much real time, a replay ends with what it has found. */
   readonly timeout: Duration
   readonly onProgress: (progress: WireSimulationProgress) => void
 }
@@ -36,13 +38,14 @@ export interface SimulateOptions {
 /** Rejects with an UnusableHistoryError if the history is invalid, or begins after `to`. */
 export async function simulateHistory({
   config,
+  running,
   history,
   clock,
   timeout,
   onProgress,
   ...range
 }: SimulateOptions): Promise<WireSimulation> {
-  const deadline = clock.now() + timeout
+  let deadline = clock.now() + timeout
   let read = 0
   let reportedAt = 0
   /** Reports the progress now and then. Returns whether the time is up. */
@@ -60,40 +63,60 @@ export async function simulateHistory({
   }
   const last = range.to + tolerance
   const entries = await readEntries(history, { from: range.from - warmUp, to: last, onEntry })
-  const recording = recordingOf(entries, { route: config.route, until: entries.start + warmUp })
-  const { start, sent } = recording
-  const onStep = (time: Instant): boolean => step('simulating', (time - start) / (last - start))
-  const { simulated, failures, escalations, stopped, end } = await replayRecording(recording, {
-    config,
-    to: last,
-    onStep,
-  })
+  const recording = recordingOf(entries, { route: (running ?? config).route, until: entries.start + warmUp })
+  const { start } = recording
+  let replayed = 0
+  const replay = async (config: Config): Promise<Replay> => {
+    const onStep = (time: Instant): boolean =>
+      step('simulating', (replayed + (time - start) / (last - start)) / (running ? 2 : 1))
+    const result = await replayRecording(recording, { config, to: last, onStep })
+    replayed++
+    deadline = clock.now() + timeout
+    return result
+  }
+  const edited = await replay(config)
+  const { sent, simulated, failures, stopped, end } = running
+    ? againstBaseline(edited, await replay(running))
+    : { ...edited, sent: recording.sent }
   const to = Math.min(range.to, end)
   // If the simulation was stopped during the warm-up, that is all there is to show.
   const from = to < range.from ? start : Math.max(range.from, start)
-  const compared = entries.entries.filter(({ at }) => at >= from && at <= to)
-  // An override during the warm-up counts too, because its member may get a resolution later.
-  const hasOverrides = entries.overrides.some(
-    ({ startsAt, endsAt }) => Math.max(startsAt, start) < Math.min(endsAt, to),
-  )
+  const isInRange = ({ at }: { readonly at: Instant }): boolean => at >= from && at <= to
+  const compared = entries.entries.filter(isInRange)
+  // An override or a request to escalate during the warm-up counts too, because it may lead to a resolution later.
+  const causes: Readonly<Record<WireSimulation['caveats'][number], boolean>> = {
+    'config changed': hasConfigChanged(entries.entries),
+    'receivers failed': compared.some(({ kind }) => kind.endsWith(' failed')),
+    cluster: history.isClustered === true,
+    'older alerts': recording.hasOlderAlerts,
+    overrides: entries.overrides.some(({ startsAt, endsAt }) => Math.max(startsAt, start) < Math.min(endsAt, to)),
+    'escalate now': entries.entries.some(({ kind, at }) => kind === 'escalation requested' && at <= to),
+  }
   return {
     from: isoTime(from),
     to: isoTime(to),
     ...(stopped && { stopped }),
     events: compared.filter(({ kind }) => inputKinds.includes(kind)).length,
     ...compareWithHistory({ sent, simulated }, { from, to }),
-    escalations: countEscalations(
-      config,
-      escalations.filter(({ at }) => at >= from && at <= to),
-    ),
+    escalations: countEscalations(config, edited.escalations.filter(isInRange)),
     failures,
-    caveats: [
-      ...(hasConfigChanged(entries.entries) ? (['config changed'] as const) : []),
-      ...(compared.some(({ kind }) => kind.endsWith(' failed')) ? (['receivers failed'] as const) : []),
-      ...(history.isClustered === true ? (['cluster'] as const) : []),
-      ...(recording.hasOlderAlerts ? (['older alerts'] as const) : []),
-      ...(hasOverrides ? (['overrides'] as const) : []),
-    ],
+    caveats: running ? [] : caveatNames.filter((name) => causes[name]),
+  }
+}
+
+/** Returns what can be compared of two replays: the time before the earlier end, and the failures that are new. */
+function againstBaseline(edited: Replay, running: Replay): Omit<Replay, 'escalations'> & Pick<Recording, 'sent'> {
+  const end = Math.min(edited.end, running.end)
+  const beforeEnd = ({ simulated }: Replay): Replay['simulated'] => simulated.filter(({ at }) => at < end)
+  const idOf = ({ receiver, integration, error }: WireComposeFailure): string => `${receiver}\n${integration}\n${error}`
+  const known = new Set(running.failures.map(idOf))
+  const onlyRunningFloods = running.stopped === 'flood' && edited.stopped !== 'flood' && running.end === end
+  return {
+    sent: beforeEnd(running),
+    simulated: beforeEnd(edited),
+    failures: edited.failures.filter((failure) => !known.has(idOf(failure))),
+    stopped: onlyRunningFloods ? 'running floods' : (edited.stopped ?? running.stopped),
+    end,
   }
 }
 

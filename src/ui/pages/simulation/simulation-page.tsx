@@ -7,6 +7,7 @@ import { useBlocker, useSearch } from '@tanstack/react-router'
 import { useMemo, useRef, useState } from 'react'
 import { FileTrigger, Pressable, Tab, TabList, TabPanel, Tabs } from 'react-aria-components'
 import type {
+  Baseline,
   WireConfigCheck,
   WireEditableConfig,
   WireSimulationProgress,
@@ -75,6 +76,7 @@ function SimulationForm({
   const editor = useRef<ConfigEditorHandle>(null)
   const [text, setText] = useState(initialText)
   const [range, setRange] = useState<keyof typeof ranges>(hasAdvice ? 'week' : 'day')
+  const [baseline, setBaseline] = useState<Baseline>('running')
   const [tab, setTab] = useState<string | number>('routing')
   const { answer, failure } = useAnswerTo<WireConfigCheck>('api/tocsin/v1/simulation/check', text)
   const { problems, routes } = (failure === undefined && answer) || {}
@@ -84,7 +86,7 @@ function SimulationForm({
   const hasErrors = problems !== undefined && routes === undefined
   const simulate = (): void => {
     setTab('routing')
-    void start(text, ranges[range])
+    void start(text, ranges[range], baseline)
   }
   // The text may contain secrets, so the browser does not store it.
   useBlocker({
@@ -110,6 +112,15 @@ function SimulationForm({
             { value: 'hour', text: t`The last hour` },
             { value: 'day', text: t`The last day` },
             { value: 'week', text: t`The last week` },
+          ]}
+        />
+        <SelectField
+          label={t`Compare with`}
+          value={baseline}
+          onChange={setBaseline}
+          options={[
+            { value: 'running', text: t`The running configuration` },
+            { value: 'sent', text: t`What was sent` },
           ]}
         />
         <Button
@@ -145,15 +156,17 @@ function SimulationForm({
           </TabPanel>
           <TabPanel id="routing">
             {state !== undefined && 'result' in state ? (
-              <SimulationResult result={state.result} isOutdated={state.yaml !== text} />
+              <SimulationResult result={state.result} baseline={state.baseline} isOutdated={state.yaml !== text} />
             ) : (
               <TitledCard title={t`Difference`}>
                 {state !== undefined && 'error' in state ? (
                   <Failure text={state.error} />
                 ) : (
-                  <p
-                    className={`quiet ${cardRow}`}
-                  >{t`A simulation compares what this configuration would have sent with what was sent.`}</p>
+                  <p className={`quiet ${cardRow}`}>
+                    {baseline === 'running'
+                      ? t`A simulation replays past alerts with this configuration and with the running one, and compares the notifications.`
+                      : t`A simulation compares what this configuration would have sent with what was sent.`}
+                  </p>
                 )}
               </TitledCard>
             )}

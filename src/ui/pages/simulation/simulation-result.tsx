@@ -1,10 +1,15 @@
-// How the notifications of a simulation differ from those that were sent: the verdict with the table of receivers, and
+// How the notifications of a simulation differ from those of its baseline: the verdict with the table of receivers, and
 // then the alerts, from the most to the least important difference.
 
 import { plural, t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import type { ReactNode } from 'react'
-import type { WireAffectedAlerts, WireNotificationCounts, WireSimulation } from '../../../features/simulation/schema.ts'
+import type {
+  Baseline,
+  WireAffectedAlerts,
+  WireNotificationCounts,
+  WireSimulation,
+} from '../../../features/simulation/schema.ts'
 import { targetLabel } from '../../../model/integration-name.ts'
 import { AlertsRow } from '../../alerts/alerts-row.tsx'
 import { CardTable } from '../../components/card/card-table.tsx'
@@ -21,6 +26,7 @@ const maxRows = 12
 
 const stops = {
   flood: t`The simulation was stopped early, because the configuration causes a flood of notifications.`,
+  'running floods': t`The comparison ends early, because the running configuration causes a flood of notifications. The edited one does not.`,
   timeout: t`The simulation was stopped early, because it took too long.`,
 }
 
@@ -30,19 +36,23 @@ const caveats = {
   cluster: t`Notifications that other replicas sent while this one was down or disconnected are not in this history, and count as added.`,
   'older alerts': t`Some alerts were already firing before the replayed period. Their notification times may differ.`,
   overrides: t`A member of a rota covered for another. Overrides are not replayed, so such swaps may appear as differences.`,
+  'escalate now': t`Someone used Escalate now. That is not replayed, so its notifications may appear as differences.`,
 }
 
 export function SimulationResult({
   result,
+  baseline,
   isOutdated,
 }: {
   readonly result: WireSimulation
+  readonly baseline: Baseline
   readonly isOutdated: boolean
 }) {
   const { from, to, events, stopped, total, receivers, hours, failures } = result
   const eventCount = plural(events, { one: '# event', other: '# events' })
   const differs = changesOf(total) + failures.length > 0
   const byHour = hours.map((row) => ({ ...row, key: row.at, name: <ShortTime at={row.at} /> }))
+  const changed = receivers.filter((row) => changesOf(row) > 0)
   const verdict = differs ? summaryOf(total) : t`No difference.`
   const { noLongerNotified, rerouted, newlyNotified } = result
   const lost = plural(noLongerNotified.count, {
@@ -65,6 +75,7 @@ export function SimulationResult({
             <Trans>
               Replayed {eventCount} from <ExactTime at={from} /> to <ExactTime at={to} />.
             </Trans>
+            {baseline === 'running' && ` ${t`Failures, fallbacks, overrides and Escalate now are not replayed.`}`}
           </small>
           {stopped !== undefined && <strong className={classes.failure}>{stops[stopped]}</strong>}
           {noLongerNotified.count > 0 && <strong className={classes.failure}>{lost}</strong>}
@@ -90,7 +101,8 @@ export function SimulationResult({
           rows={receivers
             .toSorted((a, b) => changesOf(b) - changesOf(a))
             .map((row) => ({ ...row, key: row.receiver, name: row.receiver }))}
-          shown={maxRows}
+          baseline={baseline}
+          shown={Math.min(maxRows, changed.length || maxRows)}
         />
       </TitledCard>
       <AffectedAlerts title={lost} severity="critical" {...noLongerNotified} />
@@ -114,7 +126,7 @@ export function SimulationResult({
         <TitledCard title={t`By hour`}>
           <details open={hours.length <= maxRows}>
             <summary className={cardRow}>{plural(hours.length, { one: '# hour', other: '# hours' })}</summary>
-            <CountTable title={t`By hour`} column={t`Hour`} rows={byHour} shown={byHour.length} />
+            <CountTable title={t`By hour`} column={t`Hour`} rows={byHour} baseline={baseline} shown={byHour.length} />
           </details>
         </TitledCard>
       )}
@@ -176,28 +188,24 @@ interface CountTableProps {
   /** The heading of the first column. */
   readonly column: string
   readonly rows: readonly (WireNotificationCounts & { readonly key: string; readonly name: ReactNode })[]
+  readonly baseline: Baseline
   /** How many rows are shown at first. */
   readonly shown: number
 }
 
-const countColumns = [
-  ['sent', t`Sent`],
-  ['simulated', t`Simulated`],
-  ['removed', t`Removed`],
-  ['added', t`Added`],
-  ['moved', t`At another time`],
-] as const
+const countKeys = ['sent', 'simulated', 'removed', 'added', 'moved'] as const
 
-function CountTable({ title, column, rows: all, shown }: CountTableProps) {
+function CountTable({ title, column, rows: all, baseline, shown }: CountTableProps) {
   const [rows, more] = useFirstRows(all, shown)
+  const sides = baseline === 'running' ? [t`Running`, t`Edited`] : [t`Sent`, t`Simulated`]
   if (rows.length === 0) return null
   return (
     <>
-      <CardTable label={title} columns={[column, ...countColumns.map(([, heading]) => heading)]} hasFigures>
+      <CardTable label={title} columns={[column, ...sides, t`Removed`, t`Added`, t`At another time`]} hasFigures>
         {rows.map((row) => (
           <tr key={row.key}>
             <th scope="row">{row.name}</th>
-            {countColumns.map(([key]) => (
+            {countKeys.map((key) => (
               <td key={key} className={row[key] === 0 ? 'quiet' : undefined}>
                 {formatNumber(row[key])}
               </td>

@@ -2,18 +2,18 @@
 
 import { t } from '@lingui/core/macro'
 import { useCallback, useEffect, useRef, useState } from 'react'
-import type { WireSimulationMessage } from '../../../features/simulation/schema.ts'
+import type { Baseline, WireSimulationMessage } from '../../../features/simulation/schema.ts'
 import type { Duration } from '../../../model/time/instant.ts'
 import { useServices } from '../../services.tsx'
 
 export interface Simulation {
   /**
-   * The last message of the server, and the configuration that it is about. Undefined before the start, and after
-   * `cancel`.
+   * The last message of the server, and the configuration and the baseline that it is about. Undefined before the
+   * start, and after `cancel`.
    */
-  readonly state: (WireSimulationMessage & { readonly yaml: string }) | undefined
+  readonly state: (WireSimulationMessage & { readonly yaml: string; readonly baseline: Baseline }) | undefined
   /** Simulates the time from `last` ago until now. */
-  start(yaml: string, last: Duration): Promise<void>
+  start(yaml: string, last: Duration, baseline: Baseline): Promise<void>
   cancel(): void
 }
 
@@ -28,15 +28,15 @@ export function useSimulation(): Simulation {
   }, [])
   useEffect(() => cancel, [cancel])
 
-  async function start(yaml: string, last: Duration): Promise<void> {
+  async function start(yaml: string, last: Duration, baseline: Baseline): Promise<void> {
     running.current = new AbortController()
     const { signal } = running.current
     const show = (message: WireSimulationMessage): void => {
-      if (!signal.aborted) setState({ ...message, yaml })
+      if (!signal.aborted) setState({ ...message, yaml, baseline })
     }
     show({ progress: { phase: 'reading', entries: 0, fraction: 0 } })
     try {
-      const path = `api/tocsin/v1/simulation?from=${new Date(clock.now() - last).toISOString()}`
+      const path = `api/tocsin/v1/simulation?from=${new Date(clock.now() - last).toISOString()}&compare_with=${baseline}`
       const final = await client.request<WireSimulationMessage | undefined>(path, {
         method: 'POST',
         yaml,

@@ -191,7 +191,7 @@ receivers: [{ name: ${name}, webhook_configs: [{ url: '${service.url}' }] }]`
 test('each state of a receiver has its dot, its text, and a card only if it has a problem', async () => {
   await using opened = await open()
   const { page } = opened
-  const ago = (minutes: number) => ({ at: new Date(Date.now() - minutes * 60_000).toISOString(), groupKey: '' })
+  const ago = (minutes: number) => ({ at: new Date(Date.now() - (minutes + 0.1) * 60_000).toISOString(), groupKey: '' })
   const earlier = ago(20)
   const later = ago(10)
   const results = {

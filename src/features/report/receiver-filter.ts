@@ -3,62 +3,60 @@
 
 import type { Config } from '../../alerting/config/config.ts'
 import { matchRoutes } from '../../alerting/routing/route.ts'
-import { pathOfKey } from '../../model/delivery-path.ts'
+import { type DeliveryPath, pathOfKey } from '../../model/delivery-path.ts'
 import { alertNameLabel, type LabelSet } from '../../model/labels/label-set.ts'
 import { digestName } from '../../model/notice.ts'
-import { membersOf, onCallAt, type Rota } from '../../model/rota.ts'
-import type { Instant } from '../../model/time/instant.ts'
+import { membersOf } from '../../model/rota.ts'
 
 /** A notification or a failed attempt, from the history or from a replay. */
-interface Message {
-  readonly at: Instant
+interface FilteredMessage {
   readonly receiver: string
   readonly groupKey: string
-  /** Read only for a digest, and only once. */
+  /** Read only if needed, and only once. */
   readonly alerts: Iterable<LabelSet>
+  /** True if a rate limit has held it for a digest. */
+  readonly isHeld?: boolean
 }
 
-export type ReceiverFilter = (message: Message) => boolean
+export type ReceiverFilter = (message: FilteredMessage) => boolean
 
 /**
- * Returns the filter for a receiver. A member keeps the messages of all its rotas. Ask about a digest before the
- * message that closes it, which may list no alerts.
+ * Returns the filter for a receiver. A member keeps the messages of all its rotas. A digest's key names no rota, so ask
+ * in order: about the held notifications, their digest, and the message that closes it, which may list no alerts.
  * @param wanted undefined selects all messages
  */
 export function receiverFilter(config: Config, wanted: string | undefined): ReceiverFilter {
   if (wanted === undefined) return () => true
   const rota = config.rotas.get(wanted)
-  const withThisFallback = new Set(
-    config.receivers.flatMap(({ name, fallback }) => (fallback?.receiver === wanted ? name : [])),
-  )
-  const selectedDigests = new Set<string>()
+  const members = rota ? membersOf(rota) : []
+  /** By receiver and fingerprint. So a digest also counts for a step, a fallback, or a stand-in from another rota. */
+  const held = new Set<string>()
+  const digests = new Set<string>()
 
-  /**
-   * A digest's key names no rota, so its alerts decide. An alert need not have reached a step or a fallback, so these
-   * count only for the member who is on call there.
-   */
-  function isDigestOf(rota: Rota, { at, receiver, alerts }: Message): boolean {
-    if (!membersOf(rota).includes(receiver)) return false
-    const isOnCall = onCallAt(rota, [], at).receiver === receiver
-    return Iterator.from(alerts)
-      .filter((labels) => labels.get(alertNameLabel) !== digestName)
-      .flatMap((labels) => matchRoutes(config.route, labels))
-      .some(
-        (route) =>
-          route.receiver === wanted ||
-          (isOnCall &&
-            (withThisFallback.has(route.receiver) || route.escalate.some((step) => step.receiver === wanted))),
-      )
+  function leadsThroughRota(path: DeliveryPath): boolean {
+    const fallback = path.fallbacks.at(-1)
+    if (fallback === undefined) return path.rota?.name === wanted
+    const failed = config.receivers.find(({ name }) => name === fallback.failed)
+    return fallback.member !== undefined && failed?.fallback?.receiver === wanted
   }
 
-  return (message) => {
-    if (message.receiver === wanted) return true
-    const path = pathOfKey(message.groupKey)
-    const fallback = path.fallbacks.at(-1)
-    if (fallback !== undefined) return fallback.member !== undefined && withThisFallback.has(fallback.failed)
-    if (path.kind !== 'digest') return path.rota?.name === wanted
-    const digest = `${message.receiver}\n${path.group}`
-    if (rota !== undefined && isDigestOf(rota, message)) selectedDigests.add(digest)
-    return selectedDigests.has(digest)
+  function isRoutedToRota(labels: LabelSet): boolean {
+    const isSummary = labels.get(alertNameLabel) === digestName
+    return !isSummary && matchRoutes(config.route, labels).some(({ receiver }) => receiver === wanted)
+  }
+
+  return ({ receiver, groupKey, alerts, isHeld }) => {
+    if (receiver === wanted) return true
+    const path = pathOfKey(groupKey)
+    const keyOf = (part: string): string => `${receiver}\n${part}`
+    if (leadsThroughRota(path)) {
+      if (isHeld) for (const { fingerprint } of alerts) held.add(keyOf(fingerprint))
+      return true
+    }
+    if (path.kind !== 'digest' || path.fallbacks.length > 0) return false
+    for (const labels of alerts)
+      if (held.delete(keyOf(labels.fingerprint)) || (members.includes(receiver) && isRoutedToRota(labels)))
+        digests.add(keyOf(path.group))
+    return digests.has(keyOf(path.group))
   }
 }

@@ -61,7 +61,7 @@ describe('an alert that returns while an integration fails', () => {
         isDown = second >= outage
         await (index % 2 === 0 ? server.resolve('AlertA') : server.fire('AlertA'))
       }
-      await server.until(3 * interval + 3000)
+      await server.until(interval + 3000)
       const { failures } = await reportOf(server)
       expect(Math.max(...failures.map(({ missed }) => missed.count))).toBe(count)
     },

@@ -85,18 +85,33 @@ test.each([1, 2])('two days with the seed %i', async (seed) => {
   expect(byRota.reduce((sum, count) => sum + count)).toBe(await attempts('b'))
 })
 
-test("a step's rota has the digest of the member who is on call there, and not that of the first line", async () => {
+test.each([
+  ['the member who is next', '10m', undefined, [{ receiver: 'b', notifications: 2 }]],
+  ['a stand-in', '10m', 'c', [{ receiver: 'c', notifications: 2 }]],
+  ['no one if nothing has escalated', '1d', undefined, []],
+])("a step's rota has the digest of %s", async (_, after, by, expected) => {
   await using server = await withScriptedServices(
     {
-      route: { receiver: 'primary', escalate },
-      receivers: [rota('primary', ['a', 'b']), secondary, limited('a'), limited('b')],
+      route: { receiver: 'primary', escalate: [{ after, receiver: 'backup' }] },
+      receivers: [
+        rota('primary', ['a', 'b', 'c']),
+        rota('backup', expected.length > 0 ? ['b', 'a'] : ['a']),
+        ...['a', 'b', 'c'].map(limited),
+      ],
     },
     {},
   )
+  if (by)
+    await server.call('POST', '/api/tocsin/v1/overrides', {
+      receiver: 'b',
+      by,
+      endsAt: '2026-01-06T00:00:00Z',
+      createdBy: by,
+    })
   await server.fire('AlertA AlertB')
   await server.until(2 * 3600)
-  expect(server.accepted).toHaveLength(4)
-  expect((await reportOf(server, 'secondary')).receivers).toMatchObject([{ receiver: 'b', notifications: 2 }])
+  expect(server.accepted).toHaveLength(2 + 2 * expected.length)
+  expect((await reportOf(server, 'backup')).receivers).toMatchObject(expected)
 })
 
 test("a rota's advice is replayed, and saves only the rota's notifications", async () => {

@@ -88,11 +88,15 @@ export async function replayAdvice(
 }
 
 /** Returns how many notifications of a replay the query selects. */
-function count({ simulated }: Replay, { from, to, receiver, matchers }: ReportQuery, config: Config): number {
+function count({ simulated, held }: Replay, { from, to, receiver, matchers }: ReportQuery, config: Config): number {
   const selects = receiverFilter(config, receiver)
-  return simulated.filter((each) => {
-    const alerts = [...each.firing, ...each.resolved].map(({ labels }) => labels)
-    const isInPeriod = each.at >= from && each.at <= to
-    return selects({ ...each, alerts }) && isInPeriod && alerts.some((labels) => matchAll(matchers, labels))
-  }).length
+  const sent = simulated.map((each) => ({
+    ...each,
+    isHeld: false,
+    alerts: [...each.firing, ...each.resolved].map(({ labels }) => labels),
+  }))
+  return [...held.map((each) => ({ ...each, isHeld: true })), ...sent]
+    .sort((a, b) => a.at - b.at)
+    .filter((each) => selects(each) && !each.isHeld && each.at >= from && each.at <= to)
+    .filter(({ alerts }) => alerts.some((labels) => matchAll(matchers, labels))).length
 }

@@ -66,6 +66,7 @@ const kinds: readonly HistoryKind[] = [
   'alert expired',
   'alert acknowledged',
   'notification sent',
+  'notification held',
   'end not sent',
   'alerts suppressed',
   'silence created',
@@ -173,12 +174,13 @@ export async function readActivity(
     const { at, kind, alerts, details } = entry
     if (details !== '') return listener.setSilence(JSON.parse(details))
     if (kind === 'notification sent') return notify(entry)
+    if (kind === 'notification held') selects({ ...entry, isHeld: true })
     for (const labels of alerts) {
       const firing = open.get(labels.fingerprint)
       if (kind === 'alert firing') begin(labels, at)
-      else if (kind === 'end not sent' || kind === 'alerts suppressed') noticeEnd(labels)
       else if (kind === 'alert acknowledged' && firing) firing.acknowledgedAt ??= at
       else if (kind === 'alert acknowledged') acknowledged.set(labels.fingerprint, at)
+      else if (kind !== 'alert resolved' && kind !== 'alert expired') noticeEnd(labels)
       else if (firing) end(firing, at)
     }
   })

@@ -47,7 +47,7 @@ export async function readFailures(
       // The attempts of a replaced notification have entries of their own.
       if (details.isReplaced) continue
       const alerts = entry.alerts.values().map(({ labels }) => LabelSet.fromRecord(labels))
-      if (!selects({ at, receiver, groupKey, alerts })) continue
+      if (!selects({ receiver, groupKey, alerts })) continue
       const key = `${receiver}\n${integration}`
       const { count: accepted, lastAt } = tally.acceptedBy(receiver, integration)
       const latest = { receiver, integration, lastAt: isoTime(until), lastError: details.error ?? '' }

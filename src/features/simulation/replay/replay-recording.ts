@@ -4,6 +4,7 @@ import type { Config } from '../../../alerting/config/config.ts'
 import { isResolvedAt } from '../../../model/alert.ts'
 import { integrationName } from '../../../model/integration-name.ts'
 import type { Fingerprint } from '../../../model/labels/fingerprint.ts'
+import type { LabelSet } from '../../../model/labels/label-set.ts'
 import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
 import type { WireComposeFailure, WireSimulation } from '../schema.ts'
 import type { SimulatedAttempt } from '../simulated-integration.ts'
@@ -38,6 +39,10 @@ interface SimulatedNotification extends ComparedNotification {
 
 export interface Replay {
   readonly simulated: readonly SimulatedNotification[]
+  /** The notifications that a rate limit has held for a digest. */
+  readonly held: readonly (Pick<SimulatedNotification, 'at' | 'receiver' | 'groupKey'> & {
+    readonly alerts: readonly LabelSet[]
+  })[]
   readonly failures: readonly WireComposeFailure[]
   /** Each time that alerts of a group have reached a step. */
   readonly escalations: readonly { readonly at: Instant; readonly receiver: string }[]
@@ -56,6 +61,10 @@ export async function replayRecording(
   const { clock } = server
   const escalations: Replay['escalations'][number][] = []
   server.bus.on('alerts escalated', ({ receiver }) => escalations.push({ at: clock.now(), receiver }))
+  const held: Replay['held'][number][] = []
+  server.bus.on('notification held', ({ integration: { receiver }, groupKey, alerts }) =>
+    held.push({ at: clock.now(), receiver, groupKey, alerts: alerts.map(({ labels }) => labels) }),
+  )
   const maxAttempts = spareAttempts + 10 * (events.length + sent.length)
   let stopped: Replay['stopped']
   const shouldStop = (): boolean => {
@@ -90,6 +99,7 @@ export async function replayRecording(
   await clock.advanceTo(to, shouldStop)
   return {
     simulated: results.simulated,
+    held,
     failures: [...results.failures.values()].slice(0, maxFailures),
     escalations,
     stopped,

@@ -105,7 +105,10 @@ export async function simulateHistory({
 }
 
 /** Returns what can be compared of two replays: the time before the earlier end, and the failures that are new. */
-function againstBaseline(edited: Replay, running: Replay): Omit<Replay, 'escalations'> & Pick<Recording, 'sent'> {
+function againstBaseline(
+  edited: Replay,
+  running: Replay,
+): Omit<Replay, 'escalations' | 'held'> & Pick<Recording, 'sent'> {
   const end = Math.min(edited.end, running.end)
   const beforeEnd = ({ simulated }: Replay): Replay['simulated'] => simulated.filter(({ at }) => at < end)
   const idOf = ({ receiver, integration, error }: WireComposeFailure): string => `${receiver}\n${integration}\n${error}`

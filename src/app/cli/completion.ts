@@ -44,7 +44,7 @@ function flagNames(flags: FlagTable): readonly string[] {
 
 const scripts: Readonly<Record<string, (program: string) => string>> = {
   bash: (program) => `_${program}_complete() {
-  local words=$("\${COMP_WORDS[0]}" --completion-bash "\${COMP_WORDS[@]:1:COMP_CWORD}")
+  local words=$("\${COMP_WORDS[0]}" --completion-bash "\${COMP_WORDS[@]:1:$COMP_CWORD}")
   COMPREPLY=($(compgen -W "$words" -- "\${COMP_WORDS[COMP_CWORD]}"))
 }
 complete -F _${program}_complete -o default ${program}

@@ -15,12 +15,40 @@ export function cliReference(): string {
 \`tocsin\` has all of amtool's commands, with the same flags, output formats and exit codes. They work with Tocsin and with Alertmanager.
 Tocsin's own commands are \`schedule\`, \`explain\`, \`history\`, \`ack\`, \`escalate\`, \`rota\`, \`override\`, \`report\`, \`dead-letter\`, \`receiver\`, \`test\` and \`simulate\`. A link to \`tocsin\` named \`amtool\` acts as amtool; the image includes one.
 
-The exit code is 0, or 1 on error. Errors go to standard error. Switches are off by default. \`query\` and \`show\` can be omitted: \`tocsin silence\` lists silences.
+The exit code is 0, or 1 on error. Errors go to standard error. Switches are off by default. \`query\` and \`show\` can be omitted, except after \`ack\`: \`tocsin silence\` lists silences.
 
 Common verbs work too: \`list\` for \`query\`, \`create\` for \`add\`, \`edit\` for \`update\`, \`retry\` for \`resend\`, and \`delete\` or \`rm\` for \`expire\`, \`remove\` and \`discard\`.
 If an alert's name is one of these words, write \`alertname=list\`.
 
-Tocsin's own commands print local times. \`alert\` and \`silence\` print times as amtool does, usually in UTC. Scripts should read \`--output=json\` or \`--quiet\`.
+## On a terminal
+
+On a terminal, \`tocsin\` lays out its lists for the window's width. A table that does not fit becomes a block of lines for each row, and \`report\` leaves out columns. Text is wrapped, but never cut. Ids, URLs, labels and configuration are not broken.
+
+\`alert\` lists the most urgent alerts first, with their ages, and marks those that are not active:
+
+\`\`\`text
+NodeDown  critical  node-2 has not answered for five minutes
+  26m  instance=node-2:9100 cluster=demo
+KubePodCrashLooping  2 warning  namespace=checkout cluster=demo
+  The pod keeps crashing.
+  54m  pod=checkout-7d9f8b6c5d-9wz4m
+   1h  pod=checkout-7d9f8b6c5d-x2lkq  (silenced)
+\`\`\`
+
+You can paste these labels into \`silence add\`, \`ack\` or \`explain\`. \`alert\`, \`ack\` and \`history\` show only the labels that name an alert or tell it from the others, so not an exporter's own pod. \`-o extended\` has all labels. In \`history\`, an indented entry is about the same alert as the one above it.
+
+Times are local. With a \`date.format\`, from the flag or a file, \`alert\` and \`silence\` print times as amtool does, usually in UTC.
+
+## In scripts
+
+Scripts should read \`--output=json\` or \`--quiet\`. They never get the terminal's layout, and \`alert\` and \`silence\` give them amtool's tables and times. That applies to:
+
+- a pipe or a file, so also to \`watch\`, \`less\` and \`grep\`;
+- a terminal without a size, as in \`docker exec -t … | grep\`, or with \`TERM=dumb\`;
+- \`--quiet\`, \`--csv\`, any \`--output\` on the command line, and \`output: extended\` or \`json\` in a file;
+- the program when it is called as \`amtool\`.
+
+A pipe behind \`ssh -t\` looks like a terminal, so add \`-o simple\` there.
 
 ## Flags of all commands
 
@@ -48,7 +76,7 @@ tocsin --completion-script-fish > ~/.config/fish/completions/tocsin.fish
 - \`tocsin silence list\` lists all silences. Called as \`amtool\`, the program reads \`list\` as an alert name, as the original does, and suggests \`query\` on standard error.
 - \`--output=json\` also applies to \`check-config\`, which prints a list of errors and warnings. \`check-config\` checks all files in a folder.
 - Called as \`tocsin\` with \`--output=json\` on the command line, the commands that ignore this flag in amtool print JSON, too.
-- On a terminal, tables and errors have colours (unless \`NO_COLOR\` is set), control characters in tables are replaced, and \`silence import\` shows
+- On a terminal, tables and errors have colours (unless \`NO_COLOR\` is set), control characters are replaced or escaped, and \`silence import\` shows
   its progress.
 - \`--template.glob\` is optional. \`template render\` uses different sample data.
 - \`config show --output=extended\` and \`silence update --quiet\` print text where amtool prints memory addresses.

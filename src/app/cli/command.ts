@@ -11,6 +11,8 @@ import {
 import { ConfigError } from '../../platform/schema/config-error.ts'
 import { nameFileFlags } from '../name-file-flags.ts'
 import type { Options } from '../options.ts'
+import { Screen } from './output/screen.ts'
+import { isTerminal } from './output/terminal.ts'
 import { type SharedFlags, sharedFlags } from './shared-flags.ts'
 
 /** The standard streams, the environment, and the function that runs the server. Tests pass their own. */
@@ -18,8 +20,10 @@ export interface CliIo {
   /** Writes text without adding a newline. */
   stdout(text: string): void
   stderr(text: string): void
-  /** Which streams lead to a terminal. By default, none does. */
-  readonly terminals?: { readonly stdout: boolean; readonly stderr: boolean }
+  /** Which streams lead to a terminal, and the width of the first if it has one. By default, none does. */
+  readonly terminals?: { readonly stdout: boolean; readonly stderr: boolean; readonly columns?: number }
+  /** Set for a command if a person reads its output, and has asked for no particular format. */
+  readonly screen?: Screen | undefined
   /** Reads all of standard input, as a Go string. Resolves with undefined if standard input is a terminal. */
   readStdin(): Promise<string | undefined>
   /** Runs the server until it is stopped. Resolves with the exit code. */
@@ -79,9 +83,14 @@ export function defineCommand<F extends FlagTable>(definition: CommandDefinition
   const flags: Omit<SharedFlags, keyof F> & F = { ...sharedFlags, ...definition.flags }
   return {
     ...definition,
-    run({ given, operands, io, isOutputExplicit, isAmtool = false }) {
+    run({ given, operands, io: streams, isOutputExplicit, isAmtool = false }) {
       const asksForJson = isOutputExplicit && given.get('output')?.[0] === 'json'
       const values = readValues({ given }, flags)
+      const { output, quiet, csv }: Readonly<Record<string, unknown>> = values
+      const isForPerson = !isAmtool && !isOutputExplicit && output === 'simple' && !quiet && !csv
+      // The terminal of `docker exec -t … | grep` has no size.
+      const width = isForPerson && isTerminal(streams, 'stdout') && streams.terminals?.columns
+      const io = { ...streams, screen: width ? new Screen(width, given.has('date.format')) : undefined }
       return definition.run({ flags: values, operands, io, asksForJson, isAmtool }).catch((error: unknown) => {
         throw error instanceof ConfigError ? new ConfigError(nameFileFlags(error.problems, values)) : error
       })

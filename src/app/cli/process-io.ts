@@ -13,7 +13,7 @@ export function processIo(serve: CliIo['serve']): CliIo {
   return {
     stdout: (written) => void process.stdout.write(written),
     stderr: (written) => void process.stderr.write(written),
-    terminals: { stdout: process.stdout.isTTY, stderr: process.stderr.isTTY },
+    terminals: { stdout: process.stdout.isTTY, stderr: process.stderr.isTTY, columns: process.stdout.columns },
     // Like amtool, Tocsin reads no input from a character device, such as a terminal or /dev/null.
     readStdin: async () =>
       fstatSync(0).isCharacterDevice() ? undefined : decodeKeepingBytes(await buffer(process.stdin)),

@@ -58,7 +58,7 @@ export async function requestExplanations({
   if (lately.length > 0) return explainEach(lately.slice(0, maxEndedAlerts))
   const known = await Promise.all([findFiring(api, []), findInHistory(api, [], []).catch(withoutHistory)])
   const nearest = nearestAlerts(known.flat(), matchers)
-  if (nearest !== '') suggest(`No alert matches ${formatMatchers(matchers)}.${nearest}\n\n`)
+  if (nearest !== '') suggest(`No alert matches ${formatMatchers(matchers)}.${nearest}\n`)
   const other = matchers.find(({ type }) => type !== '=')
   if (other === undefined) return [await explain(['labels', formatMatchers(matchers)])]
   throw new CommandLineError(

@@ -198,3 +198,9 @@ test.each([
   const outcome = await run(['check-config', file])
   expect([outcome.code, outcome.stdout + outcome.stderr]).toEqual([code, expect.stringMatching(output)])
 })
+
+test('ack alone suggests the query', async () => {
+  const { code, stderr } = await run(['ack'])
+  expect(code).toBe(1)
+  expect(stderr).toMatch(/^Did you mean `tocsin ack query`\?\n.*expected a fingerprint/)
+})

@@ -11,7 +11,7 @@ import { suggestCommand, withSynonyms } from './command-synonyms.ts'
 import { commandTree } from './command-tree.ts'
 import { completionOutput } from './completion.ts'
 import { readFlagFiles } from './flag-files.ts'
-import { painter } from './output/terminal.ts'
+import { styled, withSafeTerminals } from './output/terminal.ts'
 import { sharedFlags } from './shared-flags.ts'
 import { commandUsage, overviewUsage, programUsage } from './usage.ts'
 
@@ -25,13 +25,14 @@ export type Program = 'tocsin' | 'amtool'
  * @param argv the arguments without the program's name. `amtool` as the first one makes the rest a command line of
  * amtool. `alertmanager --version` prints the version under that name.
  */
-export async function runCli(argv: readonly string[], io: CliIo): Promise<number> {
+export async function runCli(argv: readonly string[], streams: CliIo): Promise<number> {
+  const io = withSafeTerminals(streams)
   if (argv.join(' ') === 'alertmanager --version') return showVersion('alertmanager', io)
   const program = argv[0] === 'amtool' ? 'amtool' : 'tocsin'
   try {
     return await dispatch(program === 'amtool' ? argv.slice(1) : argv, program, io)
   } catch (error) {
-    const prefix = `${program}: ${painter(io, 'stderr')('red', 'error:')}`
+    const prefix = `${program}: ${io.terminals?.stderr ? styled('red', 'error:') : 'error:'}`
     if (error instanceof CommandLineError) io.stderr(`${prefix} ${error.message}\n`)
     else if (error instanceof ConfigError) io.stderr(`${prefix} ${error.withLines()}\n`)
     else throw error

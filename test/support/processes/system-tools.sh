@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs what the tests in test/system need, unless it is there already: strace, which records file operations; libfaketime, which changes
-# the clock of a single process; kcat, which has a Kafka client and a mock of the brokers; iproute2 for network namespaces; lintian; SpamAssassin; Postfix; nginx; GnuTLS; and systemd's
+# the clock of a single process; kcat, which has a Kafka client and a mock of the brokers; iproute2 for network namespaces; lintian; SpamAssassin; Postfix; nginx; GnuTLS; zsh and fish; and systemd's
 # lists of system calls with libseccomp, which make the filter of the systemd unit.
 set -euo pipefail
 # Exim is only unpacked, with the libraries that a minimal Debian lacks, because its package would remove Postfix.
@@ -15,6 +15,8 @@ command -v spamassassin >/dev/null || missing+=(spamassassin)
 command -v postfix >/dev/null && command -v saslpasswd2 >/dev/null || missing+=(postfix sasl2-bin libsasl2-modules)
 command -v gnutls-serv >/dev/null || missing+=(gnutls-bin)
 [ -e /usr/share/zoneinfo/Europe/Berlin ] || missing+=(tzdata)
+command -v zsh >/dev/null || missing+=(zsh)
+command -v fish >/dev/null || missing+=(fish)
 command -v nginx >/dev/null || missing+=(nginx)
 command -v lintian >/dev/null || missing+=(lintian)
 command -v systemd-analyze >/dev/null || missing+=(systemd)

@@ -8,9 +8,10 @@ import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { findFingerprints, readAlertSelection, selectsAlerts } from '../alert-selection.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand, defineGroup, type Invocation } from '../command.ts'
-import { formatTable } from '../output/align-columns.ts'
-import { jsonLine, localTimes } from '../output/output-format.ts'
-import { printList } from '../output/terminal.ts'
+import { alertTitle, labelChooser, labelTexts } from '../output/alert-names.ts'
+import { localTimes } from '../output/output-format.ts'
+import { printList } from '../output/print-list.ts'
+import { printRemark, styled } from '../output/terminal.ts'
 import { matcherMode, readTime, userName, wireTime } from '../read-arguments.ts'
 import { singleLine } from './single-line.ts'
 
@@ -43,6 +44,7 @@ const add = defineCommand({
     }),
   },
   run: async ({ flags, operands, io }) => {
+    if (operands.length === 0) io.stderr('Did you mean `tocsin ack query`?\n')
     const selection = readAlertSelection(operands, { mode: matcherMode(flags), command: 'ack' })
     const endsAt =
       readTime('end', flags.end) ??
@@ -62,7 +64,7 @@ const add = defineCommand({
     for (const fingerprints of inBatches(selected))
       made.push(...(await api.post<readonly WireAcknowledgement[]>(path, { fingerprints, ...fields }, 'list')))
     print(made, { flags, io })
-    for (const line of takeovers(before, made)) io.stderr(`${singleLine(line)}\n`)
+    for (const line of takeovers(before, made)) printRemark(io, singleLine(line))
     return 0
   },
 })
@@ -119,17 +121,22 @@ function print(
   { flags, io }: Pick<Invocation, 'flags' | 'io'>,
 ): void {
   const time = localTimes(flags)
-  const rows = acknowledgements.map(
-    ({ fingerprint, labels: { alertname = '', ...others }, createdBy, endsAt, comment }) =>
-      [
-        fingerprint,
-        alertname,
-        createdBy,
-        endsAt === undefined ? 'the alert resolves' : time(endsAt),
-        comment,
-        String(LabelSet.fromRecord(others)),
-      ].map(singleLine),
-  )
+  const { screen } = io
+  const labelsOf = labelChooser(screen ? acknowledgements : [])
+  const until = ({ endsAt }: WireAcknowledgement): string =>
+    endsAt === undefined ? 'the alert resolves' : time(endsAt)
+  const rowOf = (each: WireAcknowledgement): readonly string[] => {
+    const { alertname = '', ...others } = each.labels
+    const labels = screen
+      ? [...labelsOf(each), ...labelTexts(others, ['severity'])].join(' ')
+      : String(LabelSet.fromRecord(others))
+    return [each.fingerprint, alertname, each.createdBy, until(each), each.comment, labels].map(singleLine)
+  }
   const header = ['Fingerprint', 'Alertname', 'Acknowledged By', 'Until', 'Comment', 'Labels']
-  printList(flags.output === 'json' ? jsonLine(acknowledgements) : formatTable(header, rows), { flags, io })
+  const blockOf = (each: WireAcknowledgement): readonly string[] => [
+    `${styled('bold', each.fingerprint)}  ${alertTitle(each.labels)}`,
+    `  ${labelsOf(each).join(' ')}`,
+    `  by ${each.createdBy} until ${until(each)}${each.comment && `: ${each.comment}`}`,
+  ]
+  printList(acknowledgements, { header, rowOf, blockOf }, { flags, io })
 }

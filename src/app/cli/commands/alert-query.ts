@@ -4,8 +4,8 @@ import type { WireAlert } from '../../../api/v2/schema.ts'
 import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { connect, type Parameters } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
-import { formatAlerts } from '../output/format-alerts.ts'
-import { printList, printNote } from '../output/terminal.ts'
+import { printAlerts } from '../output/format-alerts.ts'
+import { printNote } from '../output/terminal.ts'
 import { matcherMode, withAlertName } from '../read-arguments.ts'
 
 export const alertQuery = defineCommand({
@@ -37,7 +37,8 @@ export const alertQuery = defineCommand({
     ]
     await using api = await connect({ flags, io })
     const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', parameters)
-    printList(formatAlerts(alerts, flags), { io, flags })
+    printAlerts(alerts, { io, flags })
+    if (alerts.length + filters.length === 0 && io.screen) printNote(io, 'No alerts to list.')
     if (alerts.length === 0 && filters.length > 0)
       printNote(io, 'No alert matches. `tocsin explain` also finds silenced, inhibited, resolved and similar alerts.')
     return 0

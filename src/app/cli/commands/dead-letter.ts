@@ -6,9 +6,9 @@ import { CommandLineError } from '../../../platform/command-line/command-line.ts
 import { toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand, defineGroup } from '../command.ts'
-import { formatTable } from '../output/align-columns.ts'
 import { jsonLine, localTimes } from '../output/output-format.ts'
-import { printList } from '../output/terminal.ts'
+import { printList } from '../output/print-list.ts'
+import { styled } from '../output/terminal.ts'
 import { singleLine } from './single-line.ts'
 
 const path = 'api/tocsin/v1/dead-letters'
@@ -23,16 +23,20 @@ const query = defineCommand({
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })
     const letters = await api.get<readonly WireDeadLetter[]>(path, 'list')
-    const rows = letters.map(({ id, refusedAt, receiver, integration, alerts, error, truncatedAlerts }) => {
-      const names = [...new Set(alerts.map(({ labels }) => labels.alertname))].join(' ')
-      const missing = truncatedAlerts > 0 ? ` (${truncatedAlerts} more did not fit)` : ''
-      return [id, localTimes(flags)(refusedAt), targetLabel(receiver, integration), names + missing, error].map(
+    const rowOf = (letter: WireDeadLetter): readonly string[] => {
+      const { id, refusedAt, receiver, integration, error } = letter
+      return [id, localTimes(flags)(refusedAt), targetLabel(receiver, integration), namesOf(letter, ' '), error].map(
         singleLine,
       )
-    })
+    }
     const header = ['ID', 'Refused At', 'Integration', 'Alerts', 'Error']
+    const blockOf = (letter: WireDeadLetter): readonly string[] => [
+      `${styled('bold', letter.id)}  ${targetLabel(letter.receiver, letter.integration)}`,
+      `  ${countOf(letter)}: ${namesOf(letter, ', ')}`,
+      `  refused at ${localTimes(flags)(letter.refusedAt)}: ${letter.error}`,
+    ]
     if (flags.quiet) io.stdout(letters.map(({ id }) => `${id}\n`).join(''))
-    else printList(flags.output === 'json' ? jsonLine(letters) : formatTable(header, rows), { flags, io })
+    else printList(letters, { header, rowOf, blockOf }, { flags, io })
     return 0
   },
 })
@@ -71,6 +75,15 @@ export const deadLetter = defineGroup({
   summary: 'List and resend undelivered notifications.',
   commands: [query, resend, discard],
 })
+
+function countOf({ alerts: { length }, alertCount }: WireDeadLetter): string {
+  return alertCount === 1 ? '1 alert' : `${length < alertCount ? `first ${length} of ` : ''}${alertCount} alerts`
+}
+
+function namesOf({ alerts, truncatedAlerts }: WireDeadLetter, separator: string): string {
+  const missing = truncatedAlerts > 0 ? ` (${truncatedAlerts} more did not fit)` : ''
+  return [...new Set(alerts.map(({ labels }) => labels.alertname))].join(separator) + missing
+}
 
 function readIds(operands: readonly string[]): readonly string[] {
   if (operands.length === 0)

@@ -8,9 +8,8 @@ import { pause, SystemClock } from '../../../platform/event-loop/clock.ts'
 import { findFingerprints, readAlertSelection, selectsAlerts } from '../alert-selection.ts'
 import { type ApiClient, connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
-import { formatTable } from '../output/align-columns.ts'
-import { jsonLine, localTimes } from '../output/output-format.ts'
-import { printList } from '../output/terminal.ts'
+import { localTimes } from '../output/output-format.ts'
+import { printList } from '../output/print-list.ts'
 import { matcherMode, userName } from '../read-arguments.ts'
 import { singleLine } from './single-line.ts'
 
@@ -49,10 +48,9 @@ Waits up to ten seconds for the notification, and exits with 1 if the step has n
       ...(flags.to.length > 0 && { onRequest: flags.to }),
     }
     const steps = await api.post<readonly WireRequestedStep[]>('api/tocsin/v1/escalations', body, 'list')
-    const rows = steps.map(({ from, receiver, alsoDue = [] }) =>
-      [from, [receiver, ...alsoDue].join(', ')].map(singleLine),
-    )
-    printList(flags.output === 'json' ? jsonLine(steps) : formatTable(['From', 'Escalated To'], rows), { flags, io })
+    const rowOf = ({ from, receiver, alsoDue = [] }: WireRequestedStep) =>
+      [from, [receiver, ...alsoDue].join(', ')].map(singleLine)
+    printList(steps, { header: ['From', 'Escalated To'], rowOf }, { flags, io })
     const missed = await awaitDelivery(api, steps, fingerprints)
     const withLocalTimes = localTimes(flags)
     for (const line of new Set(missed.map(({ text }) => text)))

@@ -6,6 +6,7 @@ import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { explanationReport } from '../explanation-report.ts'
 import { localTimes } from '../output/output-format.ts'
+import { printRemark } from '../output/terminal.ts'
 import { matcherMode, readPastTime } from '../read-arguments.ts'
 import { requestExplanations } from '../request-explanations.ts'
 
@@ -29,12 +30,12 @@ the closest matches and shows what would happen to an alert with these labels.`,
     const alerts = readAlertSelection(operands, { mode: matcherMode(flags), command: 'explain' })
     const at = readPastTime('at', flags.at)
     await using api = await connect({ flags, io })
-    const suggest = (text: string): void => (flags.output === 'json' ? undefined : io.stderr(text))
+    const suggest = (text: string): void => (flags.output === 'json' ? undefined : printRemark(io, text))
     const explanations = await requestExplanations({ api, alerts, at, suggest })
     io.stdout(
       flags.output === 'json'
         ? `${JSON.stringify(explanations, undefined, 2)}\n`
-        : explanations.map((explanation) => explanationReport(explanation, localTimes(flags))).join('\n'),
+        : explanations.map((explanation) => explanationReport(explanation, localTimes(flags), io.screen)).join('\n'),
     )
     return 0
   },

@@ -16,15 +16,22 @@ import { LabelSet } from '../../../model/labels/label-set.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import { type Duration, day, hour, minute, second } from '../../../model/time/instant.ts'
 import { formatTable } from '../output/align-columns.ts'
+import type { Screen } from '../output/screen.ts'
 import { singleLine } from './single-line.ts'
 
 type LocalTime = (text: string) => string
+
+/** Configuration that people copy is never wrapped. */
+type Line = string | { readonly toCopy: string }
 
 /** Alerts with findings are listed beyond this number. */
 const maxAlerts = 20
 const maxExamples = 3
 
 const countHeader = ['Sent', 'Before', 'Wake-ups', 'Weekend', 'Escalated', 'Median', 'Answered']
+
+/** The columns that a narrow terminal does without, in this order. */
+const minorColumns = ['Weekend', 'Escalated', 'Caused', 'Before', 'Median', 'Answered', 'Wake-ups']
 
 const gapTexts = {
   'no history': 'the history does not go back that far',
@@ -43,19 +50,25 @@ const objectionTexts: Readonly<Record<Objection, string>> = {
 }
 
 /** @param localTime converts a time of the API for the reader */
-export function formatReport(report: WireReport, localTime: LocalTime): string {
+export function formatReport(report: WireReport, localTime: LocalTime, screen?: Screen): string {
   const { total, unused, alertCount } = report
   const period = formatDuration(Date.parse(report.to) - Date.parse(report.from))
   const before = total.previous === undefined ? '' : ` (${total.previous} in the previous period)`
   const alerts = report.alerts.filter(({ findings }, rank) => rank < maxAlerts || findings.length > 0)
+  const alertHeader = ['Alert', 'Caused', ...countHeader]
+  const withAdvice = [[...alertHeader, 'Finding', 'Advice', 'Would have meant'], alerts.flatMap(alertRows)] as const
+  const wideTable = screen && alerts.length > 0 ? screen.table(...withAdvice) : table(...withAdvice)
   const changes = alerts.flatMap(({ alertname, findings }) =>
     findings.map((finding, index) => [
       `${index === 0 ? '' : finding.objection ? 'Also: ' : 'Or instead: '}${alertname} is ${finding.kind}.`,
       ...culpritLines(finding),
+      ...(wideTable || finding.objection
+        ? []
+        : [`  Advice: ${finding.advice}. Would have meant: ${outcomeOf(finding)}.`]),
       ...changeLines(finding, localTime),
     ]),
   )
-  const sections = [
+  const sections: readonly (readonly Line[])[] = [
     [
       `${counted(total.notifications, 'notification')} in ${period}${before}, ${counted(total.wakings, 'wake-up')} at night (${report.timeZone})`,
       ...report.heartbeats.map(
@@ -66,11 +79,12 @@ export function formatReport(report: WireReport, localTime: LocalTime): string {
       ),
     ],
     report.failures.flatMap((failures) => failureLines(failures, localTime)),
-    table(['Alert', 'Caused', ...countHeader, 'Finding', 'Advice', 'Would have meant'], alerts.flatMap(alertRows)),
+    wideTable ?? table(alertHeader, alerts.map(alertCells), screen),
     alertCount > alerts.length ? [`And ${alertCount - alerts.length} more: add matchers, or use --csv.`] : [],
     table(
       ['Receiver', ...countHeader],
       report.receivers.map((counts) => [counts.receiver, ...countCells(counts)]),
+      screen,
     ),
     ...(changes.length + report.failures.length === 0 ? [['No findings.']] : changes),
     [
@@ -79,9 +93,11 @@ export function formatReport(report: WireReport, localTime: LocalTime): string {
       ...unused.silences.map(({ id, matchers }) => `No alert has matched the silence ${id} ${matchers}.`),
     ],
   ]
+  const format = (line: Line): string =>
+    typeof line === 'string' ? (screen?.wrap(line) ?? printable(line)) : printable(line.toCopy)
   return sections
     .filter(({ length }) => length > 0)
-    .map((lines) => `${lines.map(printable).join('\n')}\n`)
+    .map((lines) => `${lines.map(format).join('\n')}\n`)
     .join('\n')
 }
 
@@ -90,8 +106,17 @@ function printable(line: string): string {
   return line.replace(/[^ ].*/s, singleLine)
 }
 
-function table(header: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
+function table(header: readonly string[], rows: readonly (readonly string[])[], screen?: Screen): readonly string[] {
   if (rows.length === 0) return []
+  for (let count = 0; screen && count <= minorColumns.length; count++) {
+    const dropped = minorColumns.slice(0, count).filter((name) => header.includes(name))
+    const kept = (cells: readonly string[]) => cells.filter((_, column) => !dropped.includes(header[column] ?? ''))
+    const lines = screen.table(kept(header), rows.map(kept))
+    if (lines) return count === 0 ? lines : [...lines, `Also with --output=extended: ${dropped.join(', ')}.`]
+  }
+  // A name can be too long to have a column beside it.
+  if (screen)
+    return rows.map(([name, ...cells]) => `${name}  ${cells.map((cell, i) => `${header[i + 1]}: ${cell}`).join(', ')}`)
   return formatTable(
     header,
     rows.map((cells) => cells.map(singleLine)),
@@ -100,8 +125,12 @@ function table(header: readonly string[], rows: readonly (readonly string[])[]):
     .split(/ *\n/)
 }
 
+function alertCells(alert: WireReportedAlert): readonly string[] {
+  return [alert.alertname, String(alert.caused), ...countCells(alert)]
+}
+
 function alertRows(alert: WireReportedAlert): readonly (readonly string[])[] {
-  const counts = [alert.alertname, String(alert.caused), ...countCells(alert)]
+  const counts = alertCells(alert)
   const [first = ['', '', ''], ...others] = alert.findings.map((each) =>
     each.objection ? [each.kind, '-', ''] : [each.kind, each.advice, outcomeOf(each)],
   )
@@ -158,7 +187,7 @@ function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`
 }
 
-function changeLines(finding: WireFinding, localTime: LocalTime): readonly string[] {
+function changeLines(finding: WireFinding, localTime: LocalTime): readonly Line[] {
   const { kind, rule, routes, objection } = finding
   if (objection !== undefined) return [`  No advice: ${objectionTexts[objection]}.`]
   const examples = (['never', 'later'] as const).flatMap((when) =>
@@ -179,7 +208,7 @@ function changeLines(finding: WireFinding, localTime: LocalTime): readonly strin
       ? []
       : [
           '  Add this to the alerting rule. If the rule already has this key, increase its value by this amount:',
-          `    ${rule}`,
+          { toCopy: `    ${rule}` },
         ]),
     ...routes.flatMap(editLines),
     ...examples,
@@ -187,17 +216,18 @@ function changeLines(finding: WireFinding, localTime: LocalTime): readonly strin
 }
 
 /** Lines to paste get no further indentation. */
-function editLines(edit: WireRouteEdit): readonly string[] {
+function editLines(edit: WireRouteEdit): readonly Line[] {
+  const toCopy = (text: string): readonly Line[] => text.split('\n').map((line) => ({ toCopy: line }))
   if (edit.paste === undefined)
     return [
       `  Merge this into the route at ${formatOrigin(edit)}. Put a new child route after the existing ones:`,
-      ...edit.yaml.split('\n'),
+      ...toCopy(edit.yaml),
     ]
   const { after, replaces, lines } = edit.paste
   const replaced = replaces === 1 ? `line ${after + 1}` : `lines ${after + 1} to ${after + replaces}`
   return [
     `  In the configuration, ${replaces === 0 ? `insert this after line ${after}` : `replace ${replaced} with this`}:`,
-    ...lines.split('\n'),
+    ...toCopy(lines),
   ]
 }
 

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { bulk } from '../../../../test/support/bulk.ts'
 import { runCommand } from '../../../../test/support/run-command.ts'
 
@@ -18,6 +18,39 @@ test.each([
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   const argv = ['history', `--limit=${limit}`, '--date.format=2006', `--alertmanager.url=${url}`]
   expect(await runCommand(argv, undefined, { isTerminal: true })).toMatchObject({ stdout, stderr })
+})
+
+test.each([
+  ['22:00', '08:00', '2026-01-04T22:00', '2026-01-05T08:00', ''],
+  ['22:00', '07:00', '2026-01-04T22:00', '2026-01-05T07:00', ''],
+  ['22:00', '23:00', '2026-01-04T22:00', '2026-01-04T23:00', ''],
+  [
+    '-1h',
+    '-2h',
+    '2026-01-05T06:30',
+    '2026-01-05T05:30',
+    'warning: --to is before --from, so the time range is empty\n',
+  ],
+  [
+    '22:00',
+    '2026-01-03 08:00',
+    '2026-01-04T22:00',
+    '2026-01-03T08:00',
+    'warning: --to is before --from, so the time range is empty\n',
+  ],
+])('at 07:30, --from=%s --to=%s is from %s to %s', async (from, to, start, end, stderr) => {
+  vi.useFakeTimers({ toFake: ['Date'], now: new Date('2026-01-05T07:30') })
+  onTestFinished(() => void vi.useRealTimers())
+  let asked: readonly number[] = []
+  await using server = createServer((request, response) => {
+    const { searchParams } = new URL(request.url ?? '', 'http://server')
+    asked = ['from', 'to'].map((name) => Math.round(Date.parse(searchParams.get(name) ?? '') / 60_000))
+    response.end('{"entries":[]}')
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const url = `--alertmanager.url=http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  expect(await runCommand(['history', `--from=${from}`, `--to=${to}`, url])).toMatchObject({ code: 0, stderr })
+  expect(asked).toEqual([start, end].map((time) => Date.parse(time) / 60_000))
 })
 
 test(

@@ -2,16 +2,16 @@
 // happens.
 
 import type { WireHistory, WireHistoryEntry } from '../../../features/history/schema.ts'
-import { type Duration, minute, second } from '../../../model/time/instant.ts'
+import { type Duration, day, minute, second } from '../../../model/time/instant.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { pause, SystemClock } from '../../../platform/event-loop/clock.ts'
 import { readAlertSelection } from '../alert-selection.ts'
 import { ApiError, connect, type Parameters } from '../client/api-client.ts'
 import { defineCommand, type Invocation } from '../command.ts'
-import { entryAlerts, entryLine } from '../output/format-history.ts'
+import { entryAlerts, entryLine, entryLines } from '../output/format-history.ts'
 import { jsonLine, localTimes } from '../output/output-format.ts'
-import { printNote } from '../output/terminal.ts'
+import { printLines, printNote, printRemark } from '../output/terminal.ts'
 import { matcherMode, readPastTime, wireTime } from '../read-arguments.ts'
 import { filterOf } from '../request-explanations.ts'
 import { singleLine } from './single-line.ts'
@@ -61,10 +61,7 @@ With --output=json, each line is one entry.`,
       throw new CommandLineError(`--limit: "${flags.limit}" is not a number such as 50`)
     if (flags.follow && flags.to !== '') throw new CommandLineError('--follow has no end: remove --to')
     const printer = new HistoryPrinter(invocation, await conditionsOf(invocation))
-    const range = (['from', 'to'] as const).flatMap((name): Parameters => {
-      const time = readPastTime(name, flags[name])
-      return time === undefined ? [] : [[name, time]]
-    })
+    const range = readRange(invocation)
     // One entry more than the limit shows whether the list is cut.
     const found = await printer.read(range, flags.follow ? limit : limit + 1)
     const entries = found.length > limit ? found.slice(1) : found
@@ -76,6 +73,16 @@ With --output=json, each line is one entry.`,
     return flags.follow ? printer.follow(entries) : 0
   },
 })
+
+function readRange({ flags: given, io }: Invocation<typeof flags>): Parameters {
+  const from = readPastTime('from', given.from)
+  const isBeforeStart = (end = ''): boolean => Date.parse(end) < Date.parse(from ?? '')
+  let to = readPastTime('to', given.to)
+  // At 07:30, the last 08:00 was before the last 22:00. So `--from=22:00 --to=08:00` means the 08:00 after the start.
+  if (isBeforeStart(to)) to = readPastTime('to', given.to, Date.parse(from ?? '') + day)
+  if (isBeforeStart(to)) printRemark(io, 'warning: --to is before --from, so the time range is empty')
+  return Object.entries({ from, to }).flatMap(([name, time]) => (time === undefined ? [] : [[name, time] as const]))
+}
 
 async function conditionsOf({ flags: given, operands }: Invocation<typeof flags>): Promise<Parameters> {
   const alerts =
@@ -98,6 +105,8 @@ async function conditionsOf({ flags: given, operands }: Invocation<typeof flags>
 class HistoryPrinter {
   readonly #invocation: Invocation<typeof flags>
   readonly #conditions: Parameters
+  /** The last entries on the screen. */
+  #printed: readonly WireHistoryEntry[] = []
 
   constructor(invocation: Invocation<typeof flags>, conditions: Parameters) {
     this.#invocation = invocation
@@ -129,7 +138,9 @@ class HistoryPrinter {
     const withLocalTimes = localTimes(flags)
     const lineOf = (entry: WireHistoryEntry): string =>
       `${singleLine(`${withLocalTimes(entryLine(entry))}  ${entryAlerts(entry)}`)}\n`
-    io.stdout(entries.map(flags.output === 'json' ? jsonLine : lineOf).join(''))
+    if (io.screen) printLines(io, entryLines(entries, this.#printed, io.screen, withLocalTimes))
+    else io.stdout(entries.map(flags.output === 'json' ? jsonLine : lineOf).join(''))
+    this.#printed = [...this.#printed, ...entries].slice(-200)
   }
 
   /** Ends only with an error that the server reports. While the server is down, it waits. */

@@ -9,9 +9,10 @@ import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand, defineGroup, type Invocation } from '../command.ts'
-import { formatTable } from '../output/align-columns.ts'
+import { authorLine } from '../output/format-silences.ts'
 import { jsonLine, localTimes } from '../output/output-format.ts'
-import { printList } from '../output/terminal.ts'
+import { printList } from '../output/print-list.ts'
+import { styled } from '../output/terminal.ts'
 import { readStartTime, readTime, userName, wireTime } from '../read-arguments.ts'
 import { afterStart } from '../silence-period.ts'
 import { singleLine } from './single-line.ts'
@@ -113,12 +114,18 @@ function endAfter(startsAt: string, duration: string): string {
 
 function print(overrides: readonly WireOverride[], { flags, io }: Pick<Invocation, 'flags' | 'io'>): void {
   const time = localTimes(flags)
-  const rows = overrides.map((override) => {
+  const rowOf = (override: WireOverride): readonly string[] => {
     const { id, receiver, by, startsAt, endsAt, createdBy, comment = '' } = override
     return [id, receiver, by, time(startsAt), time(endsAt), createdBy, effectOf(override), comment].map(singleLine)
-  })
+  }
   const header = ['ID', 'Member', 'Replaced By', 'Starts At', 'Ends At', 'Created By', 'Rotas', 'Note']
-  printList(flags.output === 'json' ? jsonLine(overrides) : formatTable(header, rows), { flags, io })
+  const blockOf = (each: WireOverride): readonly string[] => [
+    `${styled('bold', each.id)}  ${each.by} replaces ${each.receiver}`,
+    `  from ${time(each.startsAt)} until ${time(each.endsAt)}`,
+    `  ${each.rotas?.length ? 'in ' : ''}${effectOf(each)}`,
+    authorLine(each.createdBy, each.comment),
+  ]
+  printList(overrides, { header, rowOf, blockOf }, { flags, io })
 }
 
 function effectOf({ receiver, rotas = [], formerRotas, problem }: WireOverride): string {

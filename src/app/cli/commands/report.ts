@@ -45,7 +45,7 @@ Nights and weekends follow the local time zone, set by TZ.`,
       .finally(() => showProgress(io, ''))
     if (flags.csv) io.stdout((await import('../../../features/report/report-csv.ts')).reportCsv(result))
     else if (flags.output === 'json') io.stdout(jsonLine(result))
-    else io.stdout((await import('./format-report.ts')).formatReport(result, localTimes(flags)))
+    else io.stdout((await import('./format-report.ts')).formatReport(result, localTimes(flags), io.screen))
     return 0
   },
 })

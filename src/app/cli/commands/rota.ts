@@ -6,9 +6,8 @@ import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
-import { formatTable } from '../output/align-columns.ts'
-import { jsonLine, localTimes } from '../output/output-format.ts'
-import { printList } from '../output/terminal.ts'
+import { localTimes } from '../output/output-format.ts'
+import { printList } from '../output/print-list.ts'
 import { readStartTime, readTime, wireTime } from '../read-arguments.ts'
 import { singleLine } from './single-line.ts'
 
@@ -37,24 +36,21 @@ export const rota = defineCommand({
     }
     if (flags.hours) {
       const totals = await hoursOnCall(list, { from: after, to: Date.parse(to) })
-      const rows = totals.map(({ rota, receiver, hours }) => [rota, receiver, `${hours}`].map(singleLine))
-      printList(flags.output === 'json' ? jsonLine(totals) : formatTable(['Rota', 'On Call', 'Hours'], rows), {
-        flags,
-        io,
-      })
+      const rowOf = ({ rota, receiver, hours }: (typeof totals)[number]) => [rota, receiver, `${hours}`].map(singleLine)
+      printList(totals, { header: ['Rota', 'On Call', 'Hours'], rowOf }, { flags, io })
       return 0
     }
     const shifts = await list({ from, to })
     const time = localTimes(flags)
-    const rows = shifts.map(({ rota, receiver, insteadOf, startsAt, endsAt }) => {
+    const rowOf = ({ rota, receiver, insteadOf, startsAt, endsAt }: WireShift): readonly string[] => {
       const notes = [
         ...(Date.parse(startsAt) <= now && now < Date.parse(endsAt) ? ['now'] : []),
         ...(insteadOf === undefined ? [] : [`instead of ${insteadOf}`]),
       ]
       return [rota, receiver, time(startsAt), time(endsAt), notes.join(', ')].map(singleLine)
-    })
+    }
     const header = ['Rota', 'On Call', 'From', 'Until', 'Note']
-    printList(flags.output === 'json' ? jsonLine(shifts) : formatTable(header, rows), { flags, io })
+    printList(shifts, { header, rowOf }, { flags, io })
     return 0
   },
 })

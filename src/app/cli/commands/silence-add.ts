@@ -7,7 +7,7 @@ import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { jsonLine, localTimes } from '../output/output-format.ts'
-import { isTerminal } from '../output/terminal.ts'
+import { isTerminal, printRemark } from '../output/terminal.ts'
 import {
   matcherMode,
   readMatcher,
@@ -68,9 +68,9 @@ export const silenceAdd = defineCommand({
     if (!isTerminal(io, 'stderr')) return 0
     // At 22:42, `--start=22:30` means tomorrow.
     if (Date.parse(startsAt) > clock.now())
-      io.stderr(`The silence is not active yet: it starts at ${localTimes(flags)(startsAt)}.\n`)
+      printRemark(io, `The silence is not active yet: it starts at ${localTimes(flags)(startsAt)}.`)
     // The silence exists, whatever becomes of this question.
-    io.stderr(`${await describeEffect(api, matchers).catch(() => 'The silence is saved.')}\n`)
+    printRemark(io, await describeEffect(api, matchers).catch(() => 'The silence is saved.'))
     return 0
   },
 })

@@ -6,9 +6,8 @@ import { duration, text, toggle } from '../../../platform/command-line/flag-kind
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { type ApiClient, connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
-import { formatSilences } from '../output/format-silences.ts'
-import { timeFormatter } from '../output/output-format.ts'
-import { isTerminal, printList, printNote } from '../output/terminal.ts'
+import { printSilences, silenceTimes } from '../output/format-silences.ts'
+import { isTerminal, printNote } from '../output/terminal.ts'
 import { matcherMode, withAlertName } from '../read-arguments.ts'
 
 export const silenceQuery = defineCommand({
@@ -44,14 +43,14 @@ export const silenceQuery = defineCommand({
         (flags['created-by'] === '' || silence.createdBy === flags['created-by']) &&
         (flags.id === '' || silence.id === flags.id),
     )
-    printList(formatSilences(selected, flags), { io, flags })
+    const form = printSilences(selected, { io, flags })
     if (selected.length === 0 && operands.length > 0 && isTerminal(io, 'stdout'))
       printNote(io, await noSilenceText(api, filters))
     // amtool's table has no column for the start.
     const pending =
-      flags.output === 'simple' && !flags.quiet ? selected.filter(({ startsAt }) => Date.parse(startsAt) > now) : []
+      flags.output === 'simple' && form === 'table' ? selected.filter(({ startsAt }) => Date.parse(startsAt) > now) : []
     for (const { id, startsAt } of pending)
-      printNote(io, `${id} is not active yet: it starts at ${timeFormatter(flags)(startsAt)}.`)
+      printNote(io, `${id} is not active yet: it starts at ${silenceTimes({ io, flags })(startsAt)}.`)
     return 0
   },
 })

@@ -5,8 +5,7 @@ import { CommandLineError } from '../../../platform/command-line/command-line.ts
 import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
-import { formatSilences } from '../output/format-silences.ts'
-import { printList } from '../output/terminal.ts'
+import { printSilences } from '../output/format-silences.ts'
 import { readStartTime, userName } from '../read-arguments.ts'
 import { silenceById } from '../silence-by-id.ts'
 import { checkPeriod, endOfSilence } from '../silence-period.ts'
@@ -37,7 +36,7 @@ export const silenceUpdate = defineCommand({
       })
       updated.push({ ...changed, id: silenceID })
     }
-    printList(formatSilences(updated, flags), { io, flags })
+    printSilences(updated, { io, flags })
     return 0
   },
 })

@@ -6,7 +6,7 @@ const padding = 2
  * Replaces the tabs of a text by spaces. Each tab ends a cell. A column consists of the cells of adjacent lines, so a
  * line without a cell in that column starts a new one. The text after the last tab of a line belongs to no column.
  */
-export function alignColumns(text: string): string {
+export function alignColumns(text: string, lengthOf = codePointsOf): string {
   const lines = text.split('\n').map((line) => line.split('\t'))
   const widths = lines.map((): number[] => [])
   const columns = Math.max(...lines.map((cells) => cells.length - 1))
@@ -25,7 +25,7 @@ export function alignColumns(text: string): string {
 }
 
 /** The number of code points, which Go counts too. */
-function lengthOf(text = ''): number {
+function codePointsOf(text = ''): number {
   return [...text].length
 }
 

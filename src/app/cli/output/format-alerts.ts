@@ -1,36 +1,26 @@
-// The output of `alert query`, in the formats of amtool (cli/format).
+// The output of `alert query`, in the formats of amtool (cli/format), or for a Screen.
 
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import { sortUtf8 } from '../../../formats/go/text/compare-utf8.ts'
-import { formatTable } from './align-columns.ts'
-import { jsonLine, type OutputFlags, timeFormatter } from './output-format.ts'
+import type { Invocation } from '../command.ts'
+import { ageOf, alertLines } from './alert-list.ts'
+import { timeFormatter } from './output-format.ts'
+import { printList } from './print-list.ts'
+import { printLines } from './terminal.ts'
 
-export function formatAlerts(alerts: readonly WireAlert[], flags: OutputFlags): string {
-  if (flags.output === 'json') return jsonLine(alerts)
+export function printAlerts(alerts: readonly WireAlert[], { flags, io }: Pick<Invocation, 'flags' | 'io'>): void {
   const time = timeFormatter(flags)
-  const sorted = alerts.toSorted((a, b) => Date.parse(a.startsAt) - Date.parse(b.startsAt))
-  if (flags.output === 'simple') {
-    return formatTable(
-      ['Alertname', 'Starts At', 'Summary', 'State'],
-      sorted.map(({ labels, annotations, startsAt, status }) => [
-        labels.alertname ?? '',
-        time(startsAt),
-        annotations.summary ?? '',
-        status.state,
-      ]),
-    )
-  }
-  return formatTable(
-    ['Labels', 'Annotations', 'Starts At', 'Ends At', 'Generator URL', 'State'],
-    sorted.map(({ labels, annotations, startsAt, endsAt, generatorURL = '', status }) => [
-      formatPairs(labels),
-      formatPairs(annotations),
-      time(startsAt),
-      time(endsAt),
-      generatorURL,
-      status.state,
-    ]),
-  )
+  const order = (a: WireAlert, b: WireAlert): number => Date.parse(a.startsAt) - Date.parse(b.startsAt)
+  const isSimple = flags.output === 'simple'
+  const header = isSimple
+    ? ['Alertname', 'Starts At', 'Summary', 'State']
+    : ['Labels', 'Annotations', 'Starts At', 'Ends At', 'Generator URL', 'State']
+  const rowOf = ({ labels, annotations, startsAt, endsAt, generatorURL = '', status }: WireAlert) =>
+    isSimple
+      ? [labels.alertname ?? '', time(startsAt), annotations.summary ?? '', status.state]
+      : [formatPairs(labels), formatPairs(annotations), time(startsAt), time(endsAt), generatorURL, status.state]
+  if (io.screen) printLines(io, alertLines(alerts, io.screen, io.screen.hasDateFormat ? time : ageOf))
+  else printList(alerts, { header, rowOf, order }, { flags, io })
 }
 
 function formatPairs(pairs: Readonly<Record<string, string>>): string {

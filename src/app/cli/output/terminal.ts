@@ -1,46 +1,65 @@
 // What commands print only for a person at a terminal: colours, and the progress of long work. Pipes and files get
 // amtool's output.
 
-import type { CliIo, Invocation } from '../command.ts'
+import type { CliIo } from '../command.ts'
 
-/** The parameters of the escape sequence Select Graphic Rendition (ECMA-48). */
-const styles = { bold: 1, red: 31, yellow: 33 } as const
+/** The escape sequences that Tocsin itself prints (ECMA-48). */
+const sequences = {
+  reset: '\x1b[0m',
+  bold: '\x1b[1m',
+  red: '\x1b[31m',
+  yellow: '\x1b[33m',
+  clearLine: '\r\x1b[K',
+  clearScreen: '\x1b[2J\x1b[H',
+}
 
 type Stream = 'stdout' | 'stderr'
 
-/** Returns a function that colours texts for a stream, if it is a terminal and NO_COLOR is not set. */
-export function painter(io: CliIo, stream: Stream): (style: keyof typeof styles, text: string) => string {
-  const hasColours = isTerminal(io, stream) && !io.environment.NO_COLOR
-  return (style, text) => (hasColours ? `\x1b[${styles[style]}m${text}\x1b[0m` : text)
+/** Returns what stands for a sequence until it is printed on a terminal: a lone surrogate, which no label can have. */
+export function markOf(name: keyof typeof sequences): string {
+  return String.fromCharCode(0xd800 + Object.keys(sequences).indexOf(name))
+}
+
+/** Colours a text for a terminal. */
+export function styled(style: 'bold' | 'red' | 'yellow', text: string): string {
+  return markOf(style) + text + markOf('reset')
 }
 
 /**
- * Prints formatted alerts or silences. On a terminal, the header of a table is bold, and the states of alerts have
- * colours.
+ * Returns streams that send a terminal only Tocsin's own sequences, because anyone can post an alert with others. Those
+ * are escaped as in JSON, which so keeps its meaning. Tabs and line ends stay.
  */
-export function printList(text: string, { io, flags }: Pick<Invocation, 'io' | 'flags'>): void {
-  if (flags.output === 'json' || !isTerminal(io, 'stdout')) {
-    io.stdout(text)
-    return
+export function withSafeTerminals(io: CliIo): CliIo {
+  const filter = (stream: Stream) => (text: string) => {
+    const hasColours = isTerminal(io, stream) && !io.environment.NO_COLOR
+    const replace = (character: string): string => {
+      const code = character.charCodeAt(0)
+      const sequence = Object.values(sequences)[code - 0xd800] ?? `\\u${code.toString(16).padStart(4, '0')}`
+      return sequence.endsWith('m') && !hasColours ? '' : sequence
+    }
+    io[stream](io.terminals?.[stream] ? text.replace(/(?!\r\n)[^\P{Cc}\t\n]|[\ud800-\ud805]/gu, replace) : text)
   }
-  const paint = painter(io, 'stdout')
-  // Anyone who posts an alert could otherwise send escape sequences to the terminal.
-  const [header = '', ...rows] = text.split('\n').map((line) => line.replace(/\p{Cc}/gu, '\ufffd'))
-  const paintState = (row: string): string =>
-    row.replace(/(?:active|suppressed)(?= +$)/, (state) => paint(state === 'active' ? 'red' : 'yellow', state))
-  // With --quiet, there are only ids.
-  const first = header.includes(' ') ? paint('bold', header) : header
-  io.stdout([first, ...(/State +$/.test(header) ? rows.map(paintState) : rows)].join('\n'))
+  return { ...io, stdout: filter('stdout'), stderr: filter('stderr') }
+}
+
+/** Prints lines on standard output. */
+export function printLines(io: CliIo, lines: readonly string[]): void {
+  io.stdout(lines.map((line) => `${line}\n`).join(''))
 }
 
 /** Adds a remark for a person, such as why a list is empty. A script gets nothing. */
 export function printNote(io: CliIo, text: string): void {
-  if (isTerminal(io, 'stdout')) io.stderr(`${text}\n`)
+  if (isTerminal(io, 'stdout')) printRemark(io, text)
+}
+
+/** Prints lines on standard error. They are wrapped if the command has a Screen. */
+export function printRemark(io: CliIo, text: string): void {
+  io.stderr(`${text.replace(/.+/g, (line) => (io.terminals?.stderr && io.screen?.wrap(line)) || line)}\n`)
 }
 
 /** Replaces the last line of the terminal by a text. An empty text clears the line, so that other output can follow. */
 export function showProgress(io: CliIo, text: string): void {
-  if (isTerminal(io, 'stderr')) io.stderr(`\r\x1b[K${text}`)
+  if (isTerminal(io, 'stderr')) io.stderr(markOf('clearLine') + text)
 }
 
 /** Whether a person reads this stream. */

@@ -1,20 +1,37 @@
 // Formats schedules and their occurrences as tables, or as JSON.
 
 import type { WireOccurrence, WirePeriod, WireSchedule } from '../../../features/schedules/schema.ts'
+import type { Invocation } from '../command.ts'
 import { formatTable } from '../output/align-columns.ts'
-import { toMatcher } from '../output/format-silences.ts'
+import { authorLine, toMatcher } from '../output/format-silences.ts'
 import { jsonLine, localTimes, type OutputFlags } from '../output/output-format.ts'
+import { printList } from '../output/print-list.ts'
+import { styled } from '../output/terminal.ts'
 
-/** One line for each schedule, followed by their problems. */
-export function formatSchedules(schedules: readonly WireSchedule[], flags: OutputFlags): string {
-  if (flags.output === 'json') return jsonLine(schedules)
-  const rows = schedules.map(({ id, matchers, cron, rrule, timeZone, duration, next, createdBy, comment }) => {
+/** Prints a row or a block for each schedule, followed by their problems. */
+export function printSchedules(
+  schedules: readonly WireSchedule[],
+  { flags, io }: Pick<Invocation, 'flags' | 'io'>,
+): void {
+  const rowOf = ({ id, matchers, cron, rrule, timeZone, duration, next, createdBy, comment }: WireSchedule) => {
     const first = next.find(({ state }) => state !== 'skipped' && state !== 'expired')
     const when = first === undefined ? 'none' : localTimes(flags)(first.startsAt)
     return [id, matchers.map(toMatcher).join(' '), `${cron ?? rrule} (${timeZone})`, duration, when, createdBy, comment]
-  })
-  const problems = schedules.map(({ id, problem }) => (problem ? `${id} cannot create silences: ${problem}\n` : ''))
-  return formatTable(['ID', 'Matchers', 'Rule', 'Duration', 'Next', 'Created By', 'Comment'], rows) + problems.join('')
+  }
+  const blockOf = (schedule: WireSchedule): readonly string[] => {
+    const [, matchers, rule, duration, when] = rowOf(schedule)
+    const { id, createdBy, comment } = schedule
+    return [
+      `${styled('bold', id)}  next: ${when}`,
+      `  ${matchers}`,
+      `  ${rule} for ${duration}`,
+      authorLine(createdBy, comment),
+    ]
+  }
+  const header = ['ID', 'Matchers', 'Rule', 'Duration', 'Next', 'Created By', 'Comment']
+  printList(schedules, { header, rowOf, blockOf, isPlain: true }, { flags, io })
+  const problems = schedules.flatMap(({ id, problem }) => (problem ? `${id} cannot create silences: ${problem}` : []))
+  for (const line of flags.output === 'json' ? [] : problems) io.stdout(`${io.screen?.wrap(line) ?? line}\n`)
 }
 
 /** One line for each occurrence. */

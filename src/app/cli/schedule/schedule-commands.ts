@@ -6,8 +6,9 @@ import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { type ApiClient, connect } from '../client/api-client.ts'
 import { defineCommand, defineGroup } from '../command.ts'
 import { jsonLine } from '../output/output-format.ts'
+import { printRemark } from '../output/terminal.ts'
 import { matcherMode, readMatcher, userName, wireMatcher, withAlertName } from '../read-arguments.ts'
-import { formatOccurrences, formatSchedules } from './format-schedules.ts'
+import { formatOccurrences, printSchedules } from './format-schedules.ts'
 import { recurrenceFields, recurrenceFlags, scheduleFlags, withFlags } from './schedule-flags.ts'
 
 const root = 'api/tocsin/v1/schedules'
@@ -19,7 +20,7 @@ const query = defineCommand({
   flags: {},
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })
-    io.stdout(formatSchedules(await api.get<readonly WireSchedule[]>(root, 'list'), flags))
+    printSchedules(await api.get<readonly WireSchedule[]>(root, 'list'), { flags, io })
     return 0
   },
 })
@@ -43,7 +44,8 @@ const add = defineCommand({
     await using api = await connect({ flags, io })
     const saved = await api.post<WireSchedule>(root, schedule, { key: 'id' })
     io.stdout(asksForJson ? jsonLine(saved) : `${saved.id}\n`)
-    if (saved.problem !== undefined) io.stderr(`The schedule is saved, but cannot create silences: ${saved.problem}\n`)
+    if (saved.problem !== undefined)
+      printRemark(io, `The schedule is saved, but cannot create silences: ${saved.problem}`)
     return 0
   },
 })
@@ -58,7 +60,7 @@ const update = defineCommand({
   run: async ({ flags, operands: [id], io }) => {
     await using api = await connect({ flags, io })
     const saved = await api.post<WireSchedule>(root, withFlags(await getSchedule(api, id), flags), { key: 'id' })
-    io.stdout(formatSchedules([saved], flags))
+    printSchedules([saved], { flags, io })
     return 0
   },
 })

@@ -15,6 +15,7 @@ import { ConfigError } from '../../../platform/schema/config-error.ts'
 import { type ApiClient, ApiError, NoTocsinError } from '../client/api-client.ts'
 import type { CliIo } from '../command.ts'
 import { jsonLine } from '../output/output-format.ts'
+import { markOf } from '../output/terminal.ts'
 import { previewPage, previewText } from './preview-report.ts'
 import { serverHistory } from './server-history.ts'
 
@@ -46,7 +47,7 @@ export async function runPreview(options: RunPreviewOptions, io: CliIo): Promise
     )
     if (JSON.stringify(result) === shown) continue
     shown = JSON.stringify(result)
-    if (io.terminals?.stdout) io.stdout('\x1b[2J\x1b[H')
+    if (io.terminals?.stdout) io.stdout(markOf('clearScreen'))
     if (typeof result === 'string') io.stderr(`${result}\n`)
     else await print(result, options, io)
     io.stderr(`Watching ${options.configFile} and its templates. Press Ctrl+C to stop.\n`)

@@ -10,7 +10,7 @@ interface List<Item> {
   readonly rowOf: (item: Item) => readonly string[]
   /** JSON keeps the order of the API. */
   readonly order?: (one: Item, other: Item) => number
-  /** Returns the lines of an item, if a Screen is too narrow for the table. Without it, the table is always amtool's. */
+  /** Returns an item's lines, for a Screen that is too narrow for the table. Without it, the table is amtool's. */
   readonly blockOf?: (item: Item) => readonly string[]
   /** Whether amtool's table has no colours, even on a terminal. */
   readonly isPlain?: boolean

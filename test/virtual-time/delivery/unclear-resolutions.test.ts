@@ -140,15 +140,19 @@ describe('a dead letter', () => {
     for (const until of ['27m', '1h']) expect(await lettersOf(usual({ receivers }), steps, until)).toEqual([])
   })
 
-  test('is not kept for a step at which the return was never due', async () => {
+  test('is not kept for a step if the return was acknowledged before it was due there', async () => {
     const config = usual({
       route: { escalate: [{ after: '10m', receiver: 'b' }] },
       receivers: [webhook('a'), webhook('b')],
     })
+    // The step's notification about C fails, and has A only because the step may still have it as firing.
     const steps = {
       '0s': fire('A', 'B'),
-      '14m': [receiver('/b', { answers: 502 }), end('A'), end('B')],
-      '20m': fire('A'),
+      '14m': [receiver('/b', hangs), end('A')],
+      '17m': fire('A'),
+      '18m': ack('A'),
+      '19m': fire('C'),
+      '24m': ack('B'),
       '27m': end('A'),
     }
     expect(await lettersOf(config, steps)).toEqual([])

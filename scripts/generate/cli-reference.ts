@@ -22,7 +22,7 @@ If an alert's name is one of these words, write \`alertname=list\`.
 
 ## On a terminal
 
-On a terminal, \`tocsin\` lays out its lists for the window's width. A table that does not fit becomes a block of lines for each row, and \`report\` leaves out columns. Text is wrapped, but never cut. Ids, URLs, labels and configuration are not broken.
+On a terminal, \`alert\`, \`silence\`, \`schedule\`, \`explain\`, \`history\`, \`ack\`, \`override\`, \`dead-letter\` and \`report\` lay out their lists for the window's width. A table that does not fit becomes a block of lines for each row, and \`report\` leaves out columns. Text is wrapped, but never cut. Ids, URLs, labels and configuration are not broken.
 
 \`alert\` lists the most urgent alerts first, with their ages, and marks those that are not active:
 
@@ -35,7 +35,7 @@ KubePodCrashLooping  2 warning  namespace=checkout cluster=demo
    1h  pod=checkout-7d9f8b6c5d-x2lkq  (silenced)
 \`\`\`
 
-You can paste these labels into \`silence add\`, \`ack\` or \`explain\`. \`alert\`, \`ack\` and \`history\` show only the labels that name an alert or tell it from the others, so not an exporter's own pod. \`-o extended\` has all labels. In \`history\`, an indented entry is about the same alert as the one above it.
+You can paste these labels into \`silence add\`, \`ack\` or \`explain\`. \`alert\` shows only the labels that name an alert or tell it from the others. \`ack\` and \`history\` leave out an exporter's own pod, and minor labels such as \`uid\`. \`-o extended\` has all labels. In \`history\`, an indented entry is about the same alert as the one above it.
 
 Times are local. With a \`date.format\`, from the flag or a file, \`alert\` and \`silence\` print times as amtool does, usually in UTC.
 

@@ -122,7 +122,7 @@ function print(
 ): void {
   const time = localTimes(flags)
   const { screen } = io
-  const labelsOf = labelChooser(screen ? acknowledgements : [])
+  const labelsOf = labelChooser(screen ? acknowledgements : [], { isPartial: true })
   const until = ({ endsAt }: WireAcknowledgement): string =>
     endsAt === undefined ? 'the alert resolves' : time(endsAt)
   const rowOf = (each: WireAcknowledgement): readonly string[] => {

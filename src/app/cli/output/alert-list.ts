@@ -24,13 +24,14 @@ export function alertLines(
   const labelsOf = labelChooser(sorted)
   const groups = Map.groupBy(sorted, ({ labels }) => JSON.stringify([labels.alertname, labels.severity]))
   const lines = [...groups.values()].flatMap((group) => {
-    const [first = [], ...others] = group.map(labelsOf)
+    const labels = group.map(labelsOf)
+    const [first = [], ...others] = labels
     const shared = first.filter((label) => others.length > 0 && others.every((each) => each.includes(label)))
     const [summary = '', otherSummary] = new Set(group.map(({ annotations }) => annotations.summary ?? ''))
     const title = spaced(alertTitle(group[0]?.labels ?? {}, group.length), shared.join(' '))
     const heading = spaced(title, otherSummary === undefined && summary)
-    const rows = group.map((alert) => {
-      const own = labelsOf(alert).filter((label) => !shared.includes(label))
+    const rows = group.map((alert, index) => {
+      const own = (labels[index] ?? []).filter((label) => !shared.includes(label))
       const ownSummary = otherSummary !== undefined && alert.annotations.summary
       const age = since(alert.startsAt)
       const line = `  ${spaced(age.padStart(3), own.join(' '), ownSummary, stateOf(alert))}`

@@ -1,8 +1,14 @@
 // Names alerts on a terminal with the labels that the web page shows, but whole, so that they can be pasted.
 
 import { goQuote } from '../../../formats/go/text/quote.ts'
+import { isMinor } from '../../../model/labels/distinguishing-labels.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
-import { type Described, namingLabels } from '../../../model/labels/naming-labels.ts'
+import {
+  type Described,
+  isExporterLabel,
+  type NamingLabels,
+  namingLabels,
+} from '../../../model/labels/naming-labels.ts'
 import { severityOf } from '../../../model/severity.ts'
 import { styled } from './terminal.ts'
 
@@ -13,18 +19,29 @@ type NamedAlert = { readonly labels: Labels; readonly annotations?: Labels }
 /**
  * Returns a function that returns the labels of one of these alerts, as `name=value`. Together with its name and its
  * severity, they differ from those of all others.
+ * @param isPartial whether other alerts may fire, from which any label may tell these apart. Only minor labels and
+ * those of an exporter are then left out.
  */
-export function labelChooser(alerts: readonly NamedAlert[]): (alert: NamedAlert) => readonly string[] {
+export function labelChooser(
+  alerts: readonly NamedAlert[],
+  { isPartial = false } = {},
+): (alert: NamedAlert) => readonly string[] {
   const describe = ({ labels, annotations = {} }: NamedAlert): Described => ({
     labels: LabelSet.fromRecord(labels),
     annotations: LabelSet.fromRecord(annotations),
   })
-  const chosen = new Map<string | undefined, ReadonlySet<string>>()
-  for (const [name, [first, ...others]] of Map.groupBy(alerts, ({ labels }) => labels.alertname)) {
-    const { names, places } = namingLabels([describe(first as NamedAlert), ...others.map(describe)]) // No group is empty.
-    chosen.set(name, new Set([...names, 'mountpoint', ...places]))
+  const byName = new Map<string | undefined, NamingLabels>()
+  for (const [name, [first, ...others]] of Map.groupBy(alerts, ({ labels }) => labels.alertname))
+    byName.set(name, namingLabels([describe(first as NamedAlert), ...others.map(describe)])) // No group is empty.
+  return (alert) => {
+    const { names = [], places = [] } = byName.get(alert.labels.alertname) ?? {}
+    const own = describe(alert)
+    // The first alert of a rule may be about the exporter's pod, which must not hide the pods of the others.
+    const { host, order } = namingLabels([own])
+    const isShown = (name: string) => name !== 'alertname' && !isMinor(name) && !isExporterLabel(name, own.labels)
+    const others = isPartial ? order(own.labels.names).filter(isShown) : []
+    return labelTexts(alert.labels, new Set([...host, ...names, 'mountpoint', ...places, ...others]))
   }
-  return ({ labels }) => labelTexts(labels, chosen.get(labels.alertname) ?? [])
 }
 
 /** Returns those of the named labels that an alert has. Each is one word for a shell, which does not expand it. */

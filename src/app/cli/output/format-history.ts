@@ -26,7 +26,8 @@ export function entryLines(
   time: (text: string) => string,
 ): readonly string[] {
   const soleAlert = (entry?: WireHistoryEntry) => (entry?.alertCount === 1 ? entry.alerts[0] : undefined)
-  const labelsOf = labelChooser([...printed, ...entries].flatMap((entry) => soleAlert(entry) ?? []))
+  const alerts = [...printed, ...entries].flatMap((entry) => soleAlert(entry) ?? [])
+  const labelsOf = labelChooser(alerts, { isPartial: true })
   return entries.flatMap((entry, index) => {
     const at = styled('bold', time(entry.at))
     const text = time(entryLine({ ...entry, at: '' })).trim()

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest'
+import { labelChooser } from './alert-names.ts'
+
+const exporter = { alertname: 'Crash', job: 'kube-state-metrics', instance: '10.0.3.7:8080' }
+
+function textsOf(sets: readonly Record<string, string>[], options = {}): readonly string[] {
+  const alerts = sets.map((labels) => ({ labels }))
+  return alerts.map(labelChooser(alerts, options)).map((labels) => labels.join(' '))
+}
+
+test("a pod stays although the first alert is about the exporter's own", () => {
+  const sets = [
+    { ...exporter, namespace: 'monitoring', pod: 'kube-state-metrics-6d7-abc' },
+    { ...exporter, namespace: 'checkout', pod: 'checkout-1' },
+  ]
+  expect(textsOf(sets)[1]).toBe('pod=checkout-1 namespace=checkout')
+})
+
+test('a minor label appears only if nothing else tells two alerts apart', () => {
+  const sets = ['1', '2'].map((uid) => ({ ...exporter, pod: 'web-0', uid }))
+  expect(textsOf(sets)).toEqual(['pod=web-0 uid=1', 'pod=web-0 uid=2'])
+  expect(textsOf(sets.slice(1))).toEqual(['pod=web-0'])
+})
+
+test('an alert of a partial list keeps the labels that may tell it from others', () => {
+  const labels = { ...exporter, pod: 'rabbit-0', vhost: 'orders', uid: '1' }
+  expect(textsOf([labels], { isPartial: true })).toEqual(['pod=rabbit-0 vhost=orders'])
+})

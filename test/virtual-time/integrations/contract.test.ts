@@ -56,9 +56,6 @@ const networkReasons = (name: string) =>
     ? { failed: 'requestError', timeout: 'contextDeadlineExceeded' }
     : { failed: 'other', timeout: 'other' }
 
-/** These first fetch a token. A failure of that is not retried, whatever the status (notify/wechat). */
-const withTokens: ReadonlySet<string> = new Set(['wechat'])
-
 function entryOf(definition: IntegrationDefinition, more: ExampleEntry = {}): ExampleEntry {
   const text = definition === plantedDefinition ? plantedExample : exampleText(definition.name)
   return { ...exampleEntry(definition, text), ...more }
@@ -182,7 +179,7 @@ for (const [name, definition] of named(overHttp))
   describe(name, () => {
     test.each([500, 502, 503, 504, 599])('retries after %d', async (status) => {
       const result = await send(definition, { network: respondingWith({ status, body: 'no' }) })
-      expect(result).toMatchObject({ sent: false, retry: !withTokens.has(name) })
+      expect(result).toMatchObject({ sent: false, retry: true })
     })
 
     test.each([300, 304, 400, 401, 403, 404, 408, 413, 422, 429, 999])('has a reason for %d', async (status) => {

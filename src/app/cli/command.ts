@@ -12,24 +12,17 @@ import { ConfigError } from '../../platform/schema/config-error.ts'
 import { nameFileFlags } from '../name-file-flags.ts'
 import type { Options } from '../options.ts'
 import { Screen } from './output/screen.ts'
-import { isTerminal } from './output/terminal.ts'
+import { isTerminal, type Streams } from './output/terminal.ts'
 import { type SharedFlags, sharedFlags } from './shared-flags.ts'
 
 /** The standard streams, the environment, and the function that runs the server. Tests pass their own. */
-export interface CliIo {
-  /** Writes text without adding a newline. */
-  stdout(text: string): void
-  stderr(text: string): void
-  /** Which streams lead to a terminal, and the width of the first if it has one. By default, none does. */
-  readonly terminals?: { readonly stdout: boolean; readonly stderr: boolean; readonly columns?: number }
+export interface CliIo extends Streams {
   /** Set for a command if a person reads its output, and has asked for no particular format. */
   readonly screen?: Screen | undefined
   /** Reads all of standard input, as a Go string. Resolves with undefined if standard input is a terminal. */
   readStdin(): Promise<string | undefined>
   /** Runs the server until it is stopped. Resolves with the exit code. */
   serve(options: Options): Promise<number>
-  /** The environment variables, as in process.env. */
-  readonly environment: Readonly<Record<string, string | undefined>>
 }
 
 /** The parsed command line of a command. */

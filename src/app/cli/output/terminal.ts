@@ -1,7 +1,16 @@
 // What commands print only for a person at a terminal: colours, and the progress of long work. Pipes and files get
 // amtool's output.
 
-import type { CliIo } from '../command.ts'
+export interface Streams {
+  /** Writes text without adding a newline. */
+  stdout(text: string): void
+  stderr(text: string): void
+  /** Which streams lead to a terminal, and the width of the first if it has one. By default, none does. */
+  readonly terminals?: { readonly stdout: boolean; readonly stderr: boolean; readonly columns?: number }
+  /** The environment variables, as in process.env. */
+  readonly environment: Readonly<Record<string, string | undefined>>
+  readonly screen?: { wrap(line: string): string } | undefined
+}
 
 /** The escape sequences that Tocsin itself prints (ECMA-48). */
 const sequences = {
@@ -29,7 +38,7 @@ export function styled(style: 'bold' | 'red' | 'yellow', text: string): string {
  * Returns streams that send a terminal only Tocsin's own sequences, because anyone can post an alert with others. Those
  * are escaped as in JSON, which so keeps its meaning. Tabs and line ends stay.
  */
-export function withSafeTerminals(io: CliIo): CliIo {
+export function withSafeTerminals<Io extends Streams>(io: Io): Io {
   const filter = (stream: Stream) => (text: string) => {
     const hasColours = isTerminal(io, stream) && !io.environment.NO_COLOR
     const replace = (character: string): string => {
@@ -43,26 +52,26 @@ export function withSafeTerminals(io: CliIo): CliIo {
 }
 
 /** Prints lines on standard output. */
-export function printLines(io: CliIo, lines: readonly string[]): void {
+export function printLines(io: Streams, lines: readonly string[]): void {
   io.stdout(lines.map((line) => `${line}\n`).join(''))
 }
 
 /** Adds a remark for a person, such as why a list is empty. A script gets nothing. */
-export function printNote(io: CliIo, text: string): void {
+export function printNote(io: Streams, text: string): void {
   if (isTerminal(io, 'stdout')) printRemark(io, text)
 }
 
 /** Prints lines on standard error. They are wrapped if the command has a Screen. */
-export function printRemark(io: CliIo, text: string): void {
+export function printRemark(io: Streams, text: string): void {
   io.stderr(`${text.replace(/.+/g, (line) => (io.terminals?.stderr && io.screen?.wrap(line)) || line)}\n`)
 }
 
 /** Replaces the last line of the terminal by a text. An empty text clears the line, so that other output can follow. */
-export function showProgress(io: CliIo, text: string): void {
+export function showProgress(io: Streams, text: string): void {
   if (isTerminal(io, 'stderr')) io.stderr(markOf('clearLine') + text)
 }
 
 /** Whether a person reads this stream. */
-export function isTerminal(io: CliIo, stream: Stream): boolean {
+export function isTerminal(io: Streams, stream: Stream): boolean {
   return io.terminals?.[stream] === true && io.environment.TERM !== 'dumb'
 }

@@ -75,6 +75,7 @@ test('the opened alert has its labels below the object, and its runbook below th
 })
 
 test('the history shows ten events without scrolling', async () => {
+  await fixture.fire(...[...'ABCDE'].map((letter) => ({ labels: { alertname: `Event${letter}` } })))
   await using opened = await fixture.open('/history', desk)
   const tenth = await boxOf(opened.page.locator('[data-kind]').nth(9))
   expect([tenth.bottom < 900, tenth.height < 40]).toEqual([true, true])

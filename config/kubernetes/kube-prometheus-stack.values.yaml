@@ -9,7 +9,7 @@ alertmanager:
     image:
       registry: registry.example.org
       repository: tocsin
-      tag: 0.14.0
+      tag: 0.15.0
     # The compatible version of Alertmanager. Without it, the chart passes on the tag, which the Operator refuses: nothing is updated any more.
     version: v0.35.1
     resources:

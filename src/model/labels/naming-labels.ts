@@ -138,6 +138,10 @@ function endsBetweenWords(piece: string, index: number, pieces: readonly string[
  */
 export function isExporterLabel(name: string, labels: Pick<NamedValues, 'get'>): boolean {
   const job = labels.get('job')
+  // A rule that drops the address has chosen its labels, so `KubePodNotReady{pod="pg-exporter-0"}` is about that pod.
+  // With `job` and `node`, the address was only renamed.
+  const lacksAddress = (job === '' ? ['instance'] : machineNames).every((each) => labels.get(each) === '')
+  if (lacksAddress) return name === 'job' && job.includes('kube-state-metrics')
   const pod = labels.get('pod')
   const isOwn = (value: string): boolean =>
     /exporter|kube-state-metrics/.test(value) && value.replaceAll('_', '-').includes(job.replaceAll('_', '-'))

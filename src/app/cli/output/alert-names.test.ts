@@ -26,3 +26,11 @@ test('an alert of a partial list keeps the labels that may tell it from others',
   const labels = { ...exporter, pod: 'rabbit-0', vhost: 'orders', uid: '1' }
   expect(textsOf([labels], { isPartial: true })).toEqual(['pod=rabbit-0 vhost=orders'])
 })
+
+test.each([
+  [{ namespace: 'databases', pod: 'orders-pg-exporter-h2x7q' }, 'pod=orders-pg-exporter-h2x7q'],
+  [{ job: 'node-exporter', service: 'stack-node-exporter', namespace: 'monitoring' }, 'service=stack-node-exporter'],
+])('an alert about an exporter keeps its subject: %j', (labels, subject) => {
+  for (const isPartial of [false, true])
+    expect(textsOf([{ alertname: 'Down', cluster: 'prod-eu', ...labels }], { isPartial })[0]).toContain(subject)
+})

@@ -62,7 +62,7 @@ function parametersError(parameters: string): string | undefined {
   for (;;) {
     const [parameter, name = '', value = ''] = mediaTypeParameter.exec(rest) ?? []
     // Go accepts one semicolon at the end.
-    if (parameter === undefined) return /^\s*;?\s*$/.test(rest) ? undefined : 'mime: invalid media parameter'
+    if (parameter === undefined) return /^;?$/.test(rest.trim()) ? undefined : 'mime: invalid media parameter'
     if ((values.get(name.toLowerCase()) ?? value) !== value) return 'mime: duplicate parameter name'
     values.set(name.toLowerCase(), value)
     rest = rest.slice(parameter.length)

@@ -44,7 +44,8 @@ export function explanationReport(
     events.length === 0 ? [] : ['History, newest first:', ...events.map((entry) => `  ${printable(entryLine(entry))}`)],
   ]
   // In the route tree, two more spaces would look like a child route.
-  const wrap = (line: string): string => screen?.wrap(line, tree.includes(line) ? 4 : 2) ?? line
+  const treeLines = new Set(tree)
+  const wrap = (line: string): string => screen?.wrap(line, treeLines.has(line) ? 4 : 2) ?? line
   return sections.flatMap((lines) => (lines.length > 0 ? `${lines.map(wrap).join('\n')}\n` : [])).join('\n')
 }
 

@@ -23,17 +23,16 @@ const query = defineCommand({
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })
     const letters = await api.get<readonly WireDeadLetter[]>(path, 'list')
+    const time = localTimes(flags)
     const rowOf = (letter: WireDeadLetter): readonly string[] => {
       const { id, refusedAt, receiver, integration, error } = letter
-      return [id, localTimes(flags)(refusedAt), targetLabel(receiver, integration), namesOf(letter, ' '), error].map(
-        singleLine,
-      )
+      return [id, time(refusedAt), targetLabel(receiver, integration), namesOf(letter, ' '), error].map(singleLine)
     }
     const header = ['ID', 'Refused At', 'Integration', 'Alerts', 'Error']
     const blockOf = (letter: WireDeadLetter): readonly string[] => [
       `${styled('bold', letter.id)}  ${targetLabel(letter.receiver, letter.integration)}`,
       `  ${countOf(letter)}: ${namesOf(letter, ', ')}`,
-      `  refused at ${localTimes(flags)(letter.refusedAt)}: ${letter.error}`,
+      `  refused at ${time(letter.refusedAt)}: ${letter.error}`,
     ]
     if (flags.quiet) io.stdout(letters.map(({ id }) => `${id}\n`).join(''))
     else printList(letters, { header, rowOf, blockOf }, { flags, io })

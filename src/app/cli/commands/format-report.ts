@@ -15,7 +15,7 @@ import { targetLabel } from '../../../model/integration-name.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import { type Duration, day, hour, minute, second } from '../../../model/time/instant.ts'
-import { formatTable } from '../output/align-columns.ts'
+import { formatTable, trimmedLines } from '../output/align-columns.ts'
 import type { Screen } from '../output/screen.ts'
 import { singleLine } from './single-line.ts'
 
@@ -117,12 +117,8 @@ function table(header: readonly string[], rows: readonly (readonly string[])[], 
   // A name can be too long to have a column beside it.
   if (screen)
     return rows.map(([name, ...cells]) => `${name}  ${cells.map((cell, i) => `${header[i + 1]}: ${cell}`).join(', ')}`)
-  return formatTable(
-    header,
-    rows.map((cells) => cells.map(singleLine)),
-  )
-    .trimEnd()
-    .split(/ *\n/)
+  const printableRows = rows.map((cells) => cells.map(singleLine))
+  return trimmedLines(formatTable(header, printableRows).trimEnd())
 }
 
 function alertCells(alert: WireReportedAlert): readonly string[] {

@@ -9,7 +9,7 @@ const padding = 2
 export function alignColumns(text: string, lengthOf = codePointsOf): string {
   const lines = text.split('\n').map((line) => line.split('\t'))
   const widths = lines.map((): number[] => [])
-  const columns = Math.max(...lines.map((cells) => cells.length - 1))
+  const columns = lines.reduce((most, cells) => Math.max(most, cells.length - 1), 0)
   for (let column = 0; column < columns; column++) {
     for (let start = 0; start < lines.length; start++) {
       let end = start
@@ -36,4 +36,9 @@ function spaces(count: number): string {
 /** Formats a header and rows as amtool does: each cell is padded, even the last one of a line. Ends with a newline. */
 export function formatTable(header: readonly string[], rows: readonly (readonly string[])[]): string {
   return alignColumns([header, ...rows].map((cells) => `${cells.join('\t')}\t\n`).join(''))
+}
+
+/** Splits a table into lines without the padding at their ends. A pattern such as `/ *\n/` would take quadratic time. */
+export function trimmedLines(table: string): readonly string[] {
+  return table.split('\n').map((line) => line.trimEnd())
 }

@@ -31,3 +31,18 @@ test('a table aligns Chinese by its columns, and is refused if it is too wide', 
   ).toEqual([styled('bold', 'Name    N'), '数据库  1', 'db'])
   expect(screen.table(['Name', 'N'], [['数据库数据库数据库', '1']])).toBeUndefined()
 })
+
+test('a table with one long cell is refused before its rows are padded', () => {
+  // Padded, these rows would exceed the maximum length of a string.
+  const rows = [['x'.repeat(1_000_000), '1'], ...Array.from({ length: 1000 }, () => ['db', '1'])]
+  expect(screen.table(['Name', 'N'], rows)).toBeUndefined()
+})
+
+test('a table may fill the screen, and the padding at the end of a line does not count', () => {
+  const rows = [
+    ['fifteen letters', '1', ''],
+    ['db', '', ''],
+  ]
+  expect(screen.table(['Name', 'Two', ''], rows)?.slice(1)).toEqual(['fifteen letters  1', 'db'])
+  expect(screen.table(['Name', 'Four', ''], rows)).toBeUndefined()
+})

@@ -2,7 +2,7 @@
 // wrap-ansi either breaks URLs or leaves Chinese unwrapped.
 
 import { eastAsianWidth } from 'get-east-asian-width'
-import { alignColumns } from './align-columns.ts'
+import { alignColumns, trimmedLines } from './align-columns.ts'
 import { styled } from './terminal.ts'
 
 /** What a line must not break: a command, a time, a label with a quoted value, and anything else without a space. */
@@ -47,7 +47,9 @@ export class Screen {
   /** Returns the lines of a table with a bold header, or undefined if it is too wide. */
   table(header: readonly string[], rows: readonly (readonly string[])[]): readonly string[] | undefined {
     const text = [header, ...rows].map((cells) => cells.map((cell) => cell.replace(/\p{Cc}+/gu, ' ')).join('\t'))
-    const lines = alignColumns(text.join('\n'), widthOf).split(/ *(?:\n|$)/, text.length)
+    // One long cell must not cause all rows to be padded to its length.
+    if (!text.every((row) => this.fits(row.trimEnd()))) return undefined
+    const lines = trimmedLines(alignColumns(text.join('\n'), widthOf))
     return lines.every((line) => this.fits(line)) ? lines.with(0, styled('bold', lines[0] ?? '')) : undefined
   }
 }

@@ -13,9 +13,10 @@ export function printSchedules(
   schedules: readonly WireSchedule[],
   { flags, io }: Pick<Invocation, 'flags' | 'io'>,
 ): void {
+  const time = localTimes(flags)
   const rowOf = ({ id, matchers, cron, rrule, timeZone, duration, next, createdBy, comment }: WireSchedule) => {
     const first = next.find(({ state }) => state !== 'skipped' && state !== 'expired')
-    const when = first === undefined ? 'none' : localTimes(flags)(first.startsAt)
+    const when = first === undefined ? 'none' : time(first.startsAt)
     return [id, matchers.map(toMatcher).join(' '), `${cron ?? rrule} (${timeZone})`, duration, when, createdBy, comment]
   }
   const blockOf = (schedule: WireSchedule): readonly string[] => {

@@ -15,7 +15,7 @@ interface Outcome {
 export async function runCommand(
   argv: readonly string[],
   stdin?: string,
-  { isTerminal = false, isCaptured = false } = {},
+  { isTerminal = false, isCaptured = false, columns = 0 } = {},
 ): Promise<Outcome> {
   let stdout = ''
   let stderr = ''
@@ -28,7 +28,7 @@ export async function runCommand(
       stderr += text
     },
     environment: {},
-    terminals: { stdout: isTerminal && !isCaptured, stderr: isTerminal },
+    terminals: { stdout: isTerminal && !isCaptured, stderr: isTerminal, columns },
     readStdin: async () => stdin,
     serve: async (options) => {
       served.push(options)

@@ -48,7 +48,7 @@ export class ApiClient implements AsyncDisposable {
   #headers: Readonly<Record<string, string>>
   readonly #transport: Transport
   readonly #clock: Clock
-  readonly #deadline: Instant
+  #deadline: Instant
   readonly #timeout: Duration
 
   /** @param options.url the URL of the server, without `/api` */
@@ -97,6 +97,11 @@ export class ApiClient implements AsyncDisposable {
     this.#headers = { ...this.#headers, [authorHeader]: encodeURIComponent(author) }
   }
 
+  /** Gives the following requests at most this much time from now on, for data that the command can do without. */
+  limitTime(limit: Duration): void {
+    this.#deadline = Math.min(this.#deadline, this.#clock.now() + limit)
+  }
+
   async delete(path: string): Promise<void> {
     await this.#send({ method: 'DELETE', url: new URL(path, this.#base), headers: this.#headers })
   }
@@ -131,8 +136,8 @@ export class ApiClient implements AsyncDisposable {
       if (body.trim() === '404 page not found' && request.url.pathname.includes('/api/tocsin/'))
         throw new NoTocsinError(this.#base)
       const hint = status === 401 ? ' (put valid credentials into the file of --http.config.file)' : ''
-      const message = `${this.#base}: ${status} ${errorText(body)}`.replace(/\s*\n\s*/g, ' ').trimEnd()
-      throw new ApiError(status, message + hint)
+      const message = `${this.#base}: ${status} ${errorText(body)}`.trimEnd()
+      throw new ApiError(status, message.replace(/\s+/g, (gap) => (gap.includes('\n') ? ' ' : gap)) + hint)
     } catch (error) {
       if (error instanceof ApiError) throw error
       const reason = abort.signal.aborted

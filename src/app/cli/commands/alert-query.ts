@@ -1,12 +1,17 @@
 // `alert query`: lists alerts.
 
 import type { WireAlert } from '../../../api/v2/schema.ts'
+import type { WireAcknowledgement } from '../../../features/acknowledgements/schema.ts'
+import { type Duration, second } from '../../../model/time/instant.ts'
 import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
-import { connect, type Parameters } from '../client/api-client.ts'
+import { type ApiClient, connect, type Parameters } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { printAlerts } from '../output/format-alerts.ts'
 import { printNote } from '../output/terminal.ts'
 import { matcherMode, withAlertName } from '../read-arguments.ts'
+
+/** How long the list waits for its acknowledgements. */
+const acknowledgementsTimeout: Duration = 3 * second
 
 export const alertQuery = defineCommand({
   name: 'query',
@@ -37,10 +42,26 @@ export const alertQuery = defineCommand({
     ]
     await using api = await connect({ flags, io })
     const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', parameters)
-    printAlerts(alerts, { io, flags })
-    if (alerts.length + filters.length === 0 && io.screen) printNote(io, 'No alerts to list.')
-    if (alerts.length === 0 && filters.length > 0)
+    const acknowledgers = io.screen && alerts.length > 0 ? await findAcknowledgers(api) : new Map()
+    printAlerts(alerts, acknowledgers, { io, flags })
+    if (alerts.length > 0) return 0
+    if (filters.length > 0)
       printNote(io, 'No alert matches. `tocsin explain` also finds silenced, inhibited, resolved and similar alerts.')
+    else if (io.screen) printNote(io, 'No alerts to list.')
+    if (receiver !== '' && io.screen) printNote(io, receiverNote(receiver))
     return 0
   },
 })
+
+/** Returns who has acknowledged each fingerprint. Empty if the request fails, as it does at an Alertmanager. */
+async function findAcknowledgers(api: ApiClient): Promise<ReadonlyMap<string, string>> {
+  api.limitTime(acknowledgementsTimeout)
+  const all = await api.get<readonly WireAcknowledgement[]>('api/tocsin/v1/acknowledgements', 'list').catch(() => [])
+  return new Map(all.map(({ fingerprint, createdBy }) => [fingerprint, createdBy]))
+}
+
+/** `history` takes a name, and no regular expression. */
+function receiverNote(pattern: string): string {
+  const name = /^[\p{L}\p{N}_./@-]+$/u.test(pattern) ? pattern : 'NAME'
+  return `--receiver matches only a route's own receiver, so pages through rotas, escalation steps and fallbacks are not counted. \`tocsin history --receiver=${name}\` shows them.`
+}

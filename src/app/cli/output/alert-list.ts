@@ -12,11 +12,18 @@ import type { Screen } from './screen.ts'
 const longList = 20
 const maxUrgentNames = 3
 
-/** @param since returns the age or the start of an alert */
+interface Details {
+  /** Returns the age or the start of an alert. */
+  readonly since: (startsAt: string) => string
+  /** Who has acknowledged each fingerprint. */
+  readonly acknowledgers: ReadonlyMap<string, string>
+}
+
+/** Returns the wrapped lines of the list. A long one ends with a summary. */
 export function alertLines(
   alerts: readonly WireAlert[],
   screen: Screen,
-  since: (startsAt: string) => string,
+  { since, acknowledgers }: Details,
 ): readonly string[] {
   const urgency = (alert: WireAlert): number =>
     urgencyOf(severityRank({ get: (name) => alert.labels[name] ?? '' }), isSuppressed(alert))
@@ -34,7 +41,8 @@ export function alertLines(
       const own = (labels[index] ?? []).filter((label) => !shared.includes(label))
       const ownSummary = otherSummary !== undefined && alert.annotations.summary
       const age = since(alert.startsAt)
-      const line = `  ${spaced(age.padStart(3), own.join(' '), ownSummary, stateOf(alert))}`
+      const state = stateOf(alert, acknowledgers.get(alert.fingerprint))
+      const line = `  ${spaced(age.padStart(3), own.join(' '), ownSummary, state)}`
       return screen.wrap(line, Math.min(age.length, 3) + 2)
     })
     const headings = screen.fits(heading) || heading === title ? [heading] : [title, `  ${summary}`]
@@ -63,9 +71,10 @@ function isSuppressed({ status }: WireAlert): boolean {
 }
 
 /** Most alerts are active, so only the other states are named. */
-function stateOf({ status: { state, silencedBy, inhibitedBy } }: WireAlert): string {
+function stateOf({ status: { state, silencedBy, inhibitedBy } }: WireAlert, acknowledger: string | undefined): string {
   const causes = [silencedBy.length > 0 && 'silenced', inhibitedBy.length > 0 && 'inhibited'].filter(Boolean)
-  return state === 'active' ? '' : `(${causes.join(', ') || state})`
+  const marks = [state !== 'active' && (causes.join(', ') || state), acknowledger && `acknowledged by ${acknowledger}`]
+  return marks.some(Boolean) ? `(${marks.filter(Boolean).join(', ')})` : ''
 }
 
 function spaced(...texts: readonly (string | false | undefined)[]): string {

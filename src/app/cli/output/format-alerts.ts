@@ -8,7 +8,12 @@ import { timeFormatter } from './output-format.ts'
 import { printList } from './print-list.ts'
 import { printLines } from './terminal.ts'
 
-export function printAlerts(alerts: readonly WireAlert[], { flags, io }: Pick<Invocation, 'flags' | 'io'>): void {
+/** @param acknowledgers who has acknowledged each fingerprint. Only a Screen shows that. */
+export function printAlerts(
+  alerts: readonly WireAlert[],
+  acknowledgers: ReadonlyMap<string, string>,
+  { flags, io }: Pick<Invocation, 'flags' | 'io'>,
+): void {
   const time = timeFormatter(flags)
   const order = (a: WireAlert, b: WireAlert): number => Date.parse(a.startsAt) - Date.parse(b.startsAt)
   const isSimple = flags.output === 'simple'
@@ -19,7 +24,8 @@ export function printAlerts(alerts: readonly WireAlert[], { flags, io }: Pick<In
     isSimple
       ? [labels.alertname ?? '', time(startsAt), annotations.summary ?? '', status.state]
       : [formatPairs(labels), formatPairs(annotations), time(startsAt), time(endsAt), generatorURL, status.state]
-  if (io.screen) printLines(io, alertLines(alerts, io.screen, io.screen.hasDateFormat ? time : ageOf))
+  const since = io.screen?.hasDateFormat ? time : ageOf
+  if (io.screen) printLines(io, alertLines(alerts, io.screen, { since, acknowledgers }))
   else printList(alerts, { header, rowOf, order }, { flags, io })
 }
 

@@ -22,18 +22,20 @@ If an alert's name is one of these words, write \`alertname=list\`.
 
 ## On a terminal
 
-On a terminal, \`alert\`, \`silence\`, \`schedule\`, \`explain\`, \`history\`, \`ack\`, \`override\`, \`dead-letter\` and \`report\` lay out their lists for the window's width. A table that does not fit becomes a block of lines for each row, and \`report\` leaves out columns. Text is wrapped, but never cut. Ids, URLs, labels and configuration are not broken.
+On a terminal, \`alert\`, \`silence\`, \`schedule\`, \`explain\`, \`history\`, \`ack\`, \`rota\`, \`override\`, \`dead-letter\` and \`report\` lay out their lists for the window's width. A table that does not fit becomes a block of lines for each row, and \`report\` leaves out columns. Text is wrapped, but never cut. Ids, URLs, labels and configuration are not broken.
 
-\`alert\` lists the most urgent alerts first, with their ages, and marks those that are not active:
+\`alert\` lists the most urgent alerts first, with their ages, and marks those that are acknowledged or not active:
 
 \`\`\`text
 NodeDown  critical  node-2 has not answered for five minutes
-  26m  instance=node-2:9100 cluster=demo
+  26m  instance=node-2:9100 cluster=demo  (acknowledged by ops)
 KubePodCrashLooping  2 warning  namespace=checkout cluster=demo
   The pod keeps crashing.
   54m  pod=checkout-7d9f8b6c5d-9wz4m
    1h  pod=checkout-7d9f8b6c5d-x2lkq  (silenced)
 \`\`\`
+
+If the server does not list its acknowledgements within three seconds, they are not marked.
 
 You can paste these labels into \`silence add\`, \`ack\` or \`explain\`. \`alert\` shows only the labels that name an alert or tell it from the others. \`ack\` and \`history\` leave out an exporter's own pod, and minor labels such as \`uid\`. \`-o extended\` has all labels. In \`history\`, an indented entry is about the same alert as the one above it.
 

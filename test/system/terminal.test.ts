@@ -136,6 +136,7 @@ const lists = [
   'silence',
   'schedule',
   'override',
+  'rota',
   'report',
 ]
 
@@ -171,6 +172,7 @@ test('alert begins with the most urgent, tells all alerts apart, and ends with a
   expect(output).toContain('mountpoint=/var/lib/containerd')
   expect(output).toContain(runbook)
   expect(output).toMatch(/job_name=export-1 {2}Job 1 failed\. {2}\(silenced\)/)
+  expect(output).toMatch(/pod=ledger-worker-7d9f8b6c5d-t4blg {2}\(acknowledged by on-call\)/)
   expect(output.replace(/\s/g, '')).toContain(alerts[4]?.annotations?.summary)
   expect(output).toMatch(/\n\n13 alerts: 2 critical, 3 warning, 2 without severity, 6 info\. Most urgent:/)
   expect(await tocsin('alert', 80)).toContain('\x1b[31mcritical\x1b[0m')
@@ -189,6 +191,13 @@ test('a table that fits stays a table, and the report names the columns that it 
   expect(await read('report', 60)).toMatch(
     /Also with --output=extended: Weekend.*\n {2}Advice: for: \+5m\. Would have meant: 114 fewer/s,
   )
+})
+
+test('a narrow rota says who is on call now, and who covers a shift', async () => {
+  const output = await read('rota primary')
+  expect(output).toMatch(/^primary {2}\S+ {2}\(now\)\n {2}from .* JST until .* JST\n/)
+  expect(output).toContain('primary  team-lead  (instead of on-call)')
+  expect(await read('rota primary', 120)).toMatch(/^Rota +On Call +From +Until +Note\n/)
 })
 
 test('history names an alert once for consecutive entries, and without the pod of its exporter', async () => {
@@ -214,6 +223,7 @@ test.each([
   'silence',
   'schedule',
   'override',
+  'rota',
 ])('%s gives a program the same format, whatever its terminal', async (line) => {
   // The time of an explanation, and what follows from it, differs between two calls.
   const plain = (text: string) => text.replace(/\d\d:\d\d:\d\d/g, 'TIME')

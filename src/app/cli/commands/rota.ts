@@ -8,6 +8,7 @@ import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { localTimes } from '../output/output-format.ts'
 import { printList } from '../output/print-list.ts'
+import { styled } from '../output/terminal.ts'
 import { readStartTime, readTime, wireTime } from '../read-arguments.ts'
 import { singleLine } from './single-line.ts'
 
@@ -36,30 +37,44 @@ export const rota = defineCommand({
     }
     if (flags.hours) {
       const totals = await hoursOnCall(list, { from: after, to: Date.parse(to) })
-      const rowOf = ({ rota, receiver, hours }: (typeof totals)[number]) => [rota, receiver, `${hours}`].map(singleLine)
-      printList(totals, { header: ['Rota', 'On Call', 'Hours'], rowOf }, { flags, io })
+      const rowOf = ({ rota, receiver, hours }: Total) => [rota, receiver, `${hours}`].map(singleLine)
+      const blockOf = ({ rota, receiver, hours }: Total) => [`${styled('bold', rota)}  ${receiver}  hours: ${hours}`]
+      printList(totals, { header: ['Rota', 'On Call', 'Hours'], rowOf, blockOf }, { flags, io })
       return 0
     }
     const shifts = await list({ from, to })
     const time = localTimes(flags)
-    const rowOf = ({ rota, receiver, insteadOf, startsAt, endsAt }: WireShift): readonly string[] => {
-      const notes = [
-        ...(Date.parse(startsAt) <= now && now < Date.parse(endsAt) ? ['now'] : []),
-        ...(insteadOf === undefined ? [] : [`instead of ${insteadOf}`]),
+    const rowOf = (each: WireShift): readonly string[] =>
+      [each.rota, each.receiver, time(each.startsAt), time(each.endsAt), noteOf(each, now)].map(singleLine)
+    const blockOf = (each: WireShift): readonly string[] => {
+      const note = noteOf(each, now)
+      return [
+        `${styled('bold', each.rota)}  ${each.receiver}${note && `  (${note})`}`,
+        `  from ${time(each.startsAt)} until ${time(each.endsAt)}`,
       ]
-      return [rota, receiver, time(startsAt), time(endsAt), notes.join(', ')].map(singleLine)
     }
     const header = ['Rota', 'On Call', 'From', 'Until', 'Note']
-    printList(shifts, { header, rowOf }, { flags, io })
+    printList(shifts, { header, rowOf, blockOf }, { flags, io })
     return 0
   },
 })
+
+function noteOf({ insteadOf, startsAt, endsAt }: WireShift, now: Instant): string {
+  const isNow = Date.parse(startsAt) <= now && now < Date.parse(endsAt)
+  return [isNow && 'now', insteadOf !== undefined && `instead of ${insteadOf}`].filter(Boolean).join(', ')
+}
+
+interface Total {
+  readonly rota: string
+  readonly receiver: string
+  readonly hours: number
+}
 
 /** Sums up the parts of the shifts that lie within a period, for each member of each rota. */
 async function hoursOnCall(
   list: (period: Readonly<Record<'from' | 'to', string>>) => Promise<readonly WireShift[]>,
   { from, to }: Readonly<Record<'from' | 'to', Instant>>,
-): Promise<readonly { readonly rota: string; readonly receiver: string; readonly hours: number }[]> {
+): Promise<readonly Total[]> {
   const totals = new Map<string, { rota: string; receiver: string; length: Duration }>()
   // A response has a limited number of shifts, so each month has its own request.
   for (let first = from; first === from || first < to; first += 30 * day) {

@@ -11,6 +11,7 @@ test.each([
   ['2024-03-01', '2024-03-01'],
   ['# only a comment', null],
   ['42\n---\nfoo', 42],
+  ['[a] b\n```', ['a']],
   ['!!float 3', 3],
   ['!!bool "yes"', true],
   ['!other 3', '3'],

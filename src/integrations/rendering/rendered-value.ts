@@ -84,13 +84,13 @@ function isTooDeep(text: string): boolean {
 }
 
 function readRoot(text: string): YamlNode | undefined {
-  const { root, problems } = readYaml(text)
+  const { root, problems, stoppedAt } = readYaml(text)
   const [problem] = problems
   if (problem === undefined)
     return root ?? { kind: 'scalar', range: { start: 0, end: 0 }, text: '', plain: true, tag: '' }
   // yaml.v2 ignores some texts after a list or map in brackets, but our parser reports them as a problem. In this case,
   // only the list or map is parsed again.
-  const whole = text.slice(0, problem.range.start).trimEnd()
+  const whole = text.slice(0, stoppedAt ?? problem.range.start).trimEnd()
   if (!/^\s*(\[[\s\S]*\]|\{[\s\S]*\})$/.test(whole)) return undefined
   const head = readYaml(whole)
   if (head.problems.length > 0 || head.root?.kind === 'scalar') return undefined

@@ -12,8 +12,8 @@ export interface Position {
   readonly column: number
 }
 
-/** The key at the start of a line, with the indentation and the dashes before it. */
-const leadingKey = /^\s*(?:- +)*(?:[a-z_]+:(?=\s|$))?/
+/** The key at the start of a line, with the indentation and the dashes before it. Or the fence of a code block. */
+const leadingKey = /^\ufeff?```(?:ya?ml)?|^\s*(?:- +)*(?:[a-z_]+:(?=\s|$))?/
 
 /**
  * Matches comments, tags and anchors. They may contain secrets, but no field can mask them, because they belong to no

@@ -13,6 +13,8 @@ const top = (lines: string): string => `${base}${lines}\n`
 const global = (lines: string): string => `global:\n  ${lines}\n${base}`
 const receiver = (lines: string): string => `${base}  ${lines}\n`
 const interval = (lines: string): string => `${base}time_intervals:\n- name: nights\n  time_intervals:\n  - ${lines}\n`
+const fence =
+  'this line is the fence of a Markdown code block, and not YAML. Remove the fences, and anything outside them. If the backticks belong to a message, indent them like its text.'
 
 /**
  * The name of a mistake, a file with it, and its errors as `line:column: message. Hint.`, with the corrected line if
@@ -21,6 +23,10 @@ const interval = (lines: string): string => `${base}time_intervals:\n- name: nig
 type Row = readonly [mistake: string, text: string, ...errors: string[]]
 
 const mistakes: Readonly<Record<string, readonly Row[]>> = {
+  'files that were pasted from Markdown': [
+    ['a fence around the file', `\`\`\`yaml\n${base}\`\`\`\n`, `1:1: ${fence}`],
+    ['a fence, and a template without quotes', `${slack('text: {{ .Status }}')}\`\`\`\n`, `7:1: ${fence}`],
+  ],
   'files that another program should have rendered': [
     [
       'a value of Helm',

@@ -3,6 +3,7 @@
 // loaded.
 
 import type { Diagnostics } from '../../../platform/schema/diagnostics.ts'
+import { findMarkdownFence } from '../../../platform/schema/yaml/markdown-fence.ts'
 import type { Range } from '../../../platform/schema/yaml/yaml-node.ts'
 import type { EnvironmentVariables } from '../environment-variables.ts'
 import { findForeignFile } from './foreign-file.ts'
@@ -22,6 +23,8 @@ export interface FaultyFile {
 
 /** Replaces errors by the mistake that causes them. */
 export function explainErrors({ text, isYaml, variables }: FaultyFile, diagnostics: Diagnostics): void {
+  // The YAML reader has already named this cause.
+  if (!isYaml && findMarkdownFence(text)) return
   const ofFile = findUnrenderedTemplate(text) ?? findForeignFile(text)
   if (ofFile !== undefined) {
     diagnostics.replaceErrors(() => true, [ofFile])

@@ -69,6 +69,27 @@ test.each([
   expect(problems[0]?.message).toMatch(message)
 })
 
+describe('the fence of a Markdown code block', () => {
+  test.each([
+    ['around the text', '```yaml\na: b\n```\n', 0],
+    ['at the end only', 'a: b\n```', 5],
+    ['after a block of text', 'a: |\n  b\n```\n', 9],
+    ['after a sentence', 'Try this.\n\n```yaml\na: b\n```\n', 11],
+    ['in a file from Windows', '\ufeff```yaml\r\na: b\r\n```\r\n', 1],
+  ])('is the only problem if it is %s', (_, text, start) => {
+    expect(readYaml(text).problems).toMatchObject([{ range: { start }, message: expect.stringContaining('Markdown') }])
+  })
+
+  test('is not blamed for another mistake if it is indented', () => {
+    const { problems } = readYaml('a: |\n  ```\n  b\n  ```\nc: d: e\n')
+    expect(problems).toMatchObject([{ message: expect.stringContaining('needs quotes') }])
+  })
+
+  test('may be inside quotes', () => {
+    expect(plain(root('a: "b\n```c```"\n'))).toEqual({ a: 'b ```c```' })
+  })
+})
+
 describe('positions', () => {
   test.each([
     ['after lines that were indented', 'a: [\nb,\nc\n]\nd: {x: here}\n'],

@@ -18,6 +18,7 @@ import { type Chunked, runSync } from '../../event-loop/chunked.ts'
 import type { Finding } from '../diagnostics.ts'
 import { blockScalarText } from './block-scalar.ts'
 import { CutAfterEscapedQuote, type IndentedText, indentContinuedLines, withoutIndentation } from './continued-lines.ts'
+import { findMarkdownFence } from './markdown-fence.ts'
 import { findForbiddenTab } from './tab-indentation.ts'
 import type { AliasNode, MappingNode, Range, ScalarNode, SequenceNode, YamlNode } from './yaml-node.ts'
 
@@ -25,6 +26,8 @@ import type { AliasNode, MappingNode, Range, ScalarNode, SequenceNode, YamlNode 
 export interface YamlDocument {
   readonly root: YamlNode | undefined
   readonly problems: readonly Finding[]
+  /** The position of the first syntax error in the text. `problems` may name its cause instead, which is elsewhere. */
+  readonly stoppedAt?: number | undefined
 }
 
 /** Converts the text of a scalar that is a value, and not a key. */
@@ -58,7 +61,11 @@ export function* readYamlChunked(written: string, convertValue?: ConvertValue, o
   const repaired = document.errors.length === 0 ? undefined : yield* indentContinuedLines(text, compose)
   // Earlier releases load a text whose only flaw is a missing quote after an escaped one.
   const errors = document.errors.filter((error) => !(error instanceof CutAfterEscapedQuote))
-  if (repaired === undefined && errors.length > 0) return refuse(syntaxProblems(errors, text))
+  if (repaired === undefined && errors.length > 0) {
+    const problems = syntaxProblems(errors, text)
+    const fence = findMarkdownFence(text)
+    return { ...refuse(fence ? [fence] : problems), stoppedAt: problems[0]?.range.start }
+  }
   const indented = repaired ?? withoutIndentation(text)
   const composed = indented.text === text ? document : yield* compose(indented.text)
   yield 'long'

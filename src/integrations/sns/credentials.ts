@@ -11,6 +11,7 @@ import { IntegrationError } from '../contract.ts'
 import { excerpt } from '../http/classify-response.ts'
 import { encodeQuery } from '../http/request-url.ts'
 import { elementText } from './aws-response.ts'
+import { endpointOf } from './endpoint.ts'
 import type { SnsConfig } from './schema.ts'
 import { type AwsEnvironment, readSharedProfile } from './shared-profile.ts'
 import type { AwsCredentials } from './sigv4.ts'
@@ -75,16 +76,6 @@ export function parseStsCredentials(body: string): AwsCredentials {
   }
 }
 
-/** The URL of the Security Token Service. */
-export function stsURL(region: string): string {
-  return `https://sts.${region}.amazonaws.com${domainSuffix(region)}/`
-}
-
-/** Returns what follows `amazonaws.com` in the host names of a region. Only regions in China have such a suffix. */
-export function domainSuffix(region: string): string {
-  return region.startsWith('cn-') ? '.cn' : ''
-}
-
 /** Exchanges the web identity token of a Kubernetes service account for credentials. This needs no signature. */
 async function webIdentityCredentials(
   environment: AwsEnvironment,
@@ -93,7 +84,7 @@ async function webIdentityCredentials(
   const token = (await readToken(environment.AWS_WEB_IDENTITY_TOKEN_FILE ?? '')).trim()
   const { body } = await requestAws({
     method: 'POST',
-    url: stsURL(region),
+    url: endpointOf('sts', region),
     headers: { 'Content-Type': 'application/x-www-form-urlencoded' },
     body: encodeQuery([
       ['Action', 'AssumeRoleWithWebIdentity'],

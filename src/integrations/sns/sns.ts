@@ -10,15 +10,8 @@ import { encodeQuery } from '../http/request-url.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { errorMessage, isMarkupWithout, isThrottled, saysCredentialsRefused } from './aws-response.ts'
 import { CredentialCache } from './credential-cache.ts'
-import {
-  containerURL,
-  domainSuffix,
-  findCredentials,
-  parseStsCredentials,
-  type RequestAws,
-  regionFor,
-  stsURL,
-} from './credentials.ts'
+import { containerURL, findCredentials, parseStsCredentials, type RequestAws, regionFor } from './credentials.ts'
+import { endpointOf } from './endpoint.ts'
 import { publishParameters } from './publish.ts'
 import { type SnsConfig, snsConfig } from './schema.ts'
 import type { AwsEnvironment } from './shared-profile.ts'
@@ -83,7 +76,7 @@ export async function publish(
     const own = await findCredentials(config, { environment, region, requestAws })
     return config.sigv4.roleArn === '' ? own : assumeRole(config, { ...signing, credentials: own, requestAws })
   })
-  const url = apiURL || `https://sns.${region}.amazonaws.com${domainSuffix(region)}/`
+  const url = apiURL || endpointOf('sns', region)
   const request = signedRequest(url, parameters, { ...signing, credentials, service: 'sns' })
   const { result, response } = await sendOnce(attempt, request, { name: 'sns', classify: classifyPublish })
   if (result.sent || response === undefined || !saysCredentialsRefused(response)) return result
@@ -120,7 +113,7 @@ async function assumeRole(
     ['RoleSessionName', `tocsin-${Math.trunc(signing.now)}`],
   ])
   if (sigv4.externalId !== '') parameters.set('ExternalId', sigv4.externalId)
-  const request = signedRequest(stsURL(signing.region), parameters, { ...signing, service: 'sts' })
+  const request = signedRequest(endpointOf('sts', signing.region), parameters, { ...signing, service: 'sts' })
   return parseStsCredentials((await requestAws(request)).body)
 }
 

@@ -114,6 +114,12 @@ const cases: readonly IntegrationCase[] = [
     name: 'the public endpoint in China',
     config: `{sigv4: {${keys.replace('us-east-2', 'cn-north-1')}}, ${topic}, ${throughProxy}}`,
   },
+  ...['eusc-de-east-1', 'us-iso-east-1', 'us-isob-east-1', 'eu-isoe-west-1', 'us-isof-south-1', 'us-gov-west-1'].map(
+    (region) => ({
+      name: `the public endpoints in ${region}`,
+      config: `{sigv4: {${keys.replace('us-east-2', region)}, role_arn: 'arn:aws:iam::123:role/x'}, ${topic}, ${throughProxy}}`,
+    }),
+  ),
   {
     name: 'a role',
     ours: { why: 'credentials are cached', requests: (recorded) => recorded.toSpliced(2, 1) },

@@ -2,7 +2,8 @@
 #
 #   kubectl patch alertmanager main --namespace monitoring --type merge --patch-file kube-prometheus.patch.yaml
 #
-# docs/guides/prometheus-operator.md says how to add fallbacks and logins.
+# Follow the steps in docs/guides/prometheus-operator.md: adding the volume stops all pods at once, and loses their silences unless you
+# export them first. The guide also says how to add fallbacks and logins.
 
 apiVersion: monitoring.coreos.com/v1
 kind: Alertmanager
@@ -19,7 +20,8 @@ spec:
   resources:
     requests: { cpu: 10m, memory: 200Mi }
     limits: { cpu: '1', memory: 384Mi }
-  # The history takes up to 1 GiB of it.
+  # The history takes up to 1 GiB of it. Without a default storage class, add storageClassName, or the pods never start.
+  # If you already have a volume, remove this setting and keep yours.
   storage:
     volumeClaimTemplate:
       spec:

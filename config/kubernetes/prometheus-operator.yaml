@@ -1,5 +1,10 @@
 # Tocsin in place of Alertmanager under the Prometheus Operator: an Alertmanager object with another image. Flags, probes, reloads and
-# AlertmanagerConfig objects work as with Alertmanager. docs/guides/prometheus-operator.md says how to add fallbacks and logins.
+# AlertmanagerConfig objects work as with Alertmanager.
+#
+#   kubectl apply -f prometheus-operator.yaml
+#
+# Follow the steps in docs/guides/prometheus-operator.md: adding the volume stops all pods at once, and loses their silences unless you
+# export them first. The guide also says how to add fallbacks and logins.
 
 apiVersion: monitoring.coreos.com/v1
 kind: Alertmanager
@@ -24,7 +29,8 @@ spec:
   resources:
     requests: { memory: 200Mi }
     limits: { memory: 384Mi }
-  # The history takes up to 1 GiB of it.
+  # The history takes up to 1 GiB of it. Without a default storage class, add storageClassName, or the pods never start.
+  # If you already have a volume, remove this setting and keep yours.
   storage:
     volumeClaimTemplate:
       spec:

@@ -241,6 +241,23 @@ describe('the options of a member apply:', () => {
       firing('2h', 'c', 'B'),
     ])
   })
+
+  // The new member first gets the group that has been open longer, and so reaches its own limit.
+  test.each([
+    ['one window without a handover', 'a', '1h /a'],
+    ['two windows with a handover', 'abb', '2h /b'],
+    ['one more window with each further handover', 'abcc', '3h /c'],
+  ])('rate limits delay an alert by %s', async (_, members, expected) => {
+    const limited = [...'abc'].map((name) => ({ ...webhook(name), rate_limit: { notifications: 1, per: '1h' } }))
+    const yaml = team({ group_by: ['alertname'] }, { receivers: [rota(members), ...limited] })
+    const lines = await sent(yaml, { '0s': fire('A'), '10m': fire('B') }, '3h30m')
+    expect(
+      lines
+        .find((line) => /\bB\b/.test(line))
+        ?.split(' ', 2)
+        .join(' '),
+    ).toBe(expected)
+  })
 })
 
 test('as a fallback, a rota pages whoever is on call', async () => {

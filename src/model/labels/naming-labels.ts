@@ -141,7 +141,9 @@ export function isExporterLabel(name: string, labels: Pick<NamedValues, 'get'>):
   // A rule that drops the address has chosen its labels, so `KubePodNotReady{pod="pg-exporter-0"}` is about that pod.
   // With `job` and `node`, the address was only renamed.
   const lacksAddress = (job === '' ? ['instance'] : machineNames).every((each) => labels.get(each) === '')
-  if (lacksAddress) return name === 'job' && job.includes('kube-state-metrics')
+  // `ignoring(instance)` chooses nothing: such an alert still has all other labels of the pod that was scraped.
+  const hasScrapeLabels = ['pod', 'container', 'service'].every((each) => labels.get(each) !== '')
+  if (lacksAddress && !hasScrapeLabels) return name === 'job' && job.includes('kube-state-metrics')
   const pod = labels.get('pod')
   const isOwn = (value: string): boolean =>
     /exporter|kube-state-metrics/.test(value) && value.replaceAll('_', '-').includes(job.replaceAll('_', '-'))

@@ -34,3 +34,11 @@ test.each([
   for (const isPartial of [false, true])
     expect(textsOf([{ alertname: 'Down', cluster: 'prod-eu', ...labels }], { isPartial })[0]).toContain(subject)
 })
+
+test.each([
+  { pod: 'kube-state-metrics-6d7', container: 'kube-state-metrics', service: 'kube-state-metrics' },
+  { pod: 'quota-exporter-6d7', container: 'quota-exporter', service: 'quota-exporter', job: 'quota-exporter' },
+])('a rule that only ignores the address is not about the pod that was scraped: %j', (scraped) => {
+  const labels = { alertname: 'KubeQuotaExceeded', namespace: 'pay', resource: 'pods', ...scraped }
+  expect(textsOf([labels], { isPartial: true })).toEqual(['namespace=pay resource=pods'])
+})

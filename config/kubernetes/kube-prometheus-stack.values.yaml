@@ -1,6 +1,7 @@
 # Tocsin in place of Alertmanager in the Helm chart kube-prometheus-stack. Name this file before your own values, which then win:
 #
-#   helm upgrade RELEASE prometheus-community/kube-prometheus-stack -f kube-prometheus-stack.values.yaml -f values.yaml
+#   helm upgrade RELEASE prometheus-community/kube-prometheus-stack --namespace NAMESPACE --version CHART_VERSION \
+#     -f kube-prometheus-stack.values.yaml -f values.yaml
 #
 # Remove Alertmanager's `image`, `version` and memory settings from your values.
 #

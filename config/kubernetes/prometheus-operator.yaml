@@ -1,5 +1,6 @@
 # Tocsin in place of Alertmanager under the Prometheus Operator: an Alertmanager object with another image. Flags, probes, reloads and
 # AlertmanagerConfig objects work as with Alertmanager.
+# If you already have such an object, copy these settings into it. Otherwise:
 #
 #   kubectl apply -f prometheus-operator.yaml
 #

@@ -38,7 +38,7 @@ export function formatTable(header: readonly string[], rows: readonly (readonly 
   return alignColumns([header, ...rows].map((cells) => `${cells.join('\t')}\t\n`).join(''))
 }
 
-/** Splits a table into lines without the padding at their ends. A pattern such as `/ *\n/` would take quadratic time. */
+/** Splits a table into lines without the padding at their ends. The pattern `/ *\n/` would take quadratic time. */
 export function trimmedLines(table: string): readonly string[] {
   return table.split('\n').map((line) => line.trimEnd())
 }

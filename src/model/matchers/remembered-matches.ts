@@ -12,8 +12,9 @@ const maxRecent = 100
 const fewCandidates = 2
 
 interface Matches<T> {
-  /** How many items had been added when they were found. */
+  /** How many items had been added and deleted when they were found. */
   additions: number
+  deletions: number
   items: readonly T[]
 }
 
@@ -23,6 +24,7 @@ export class RememberedMatches<T> extends MatcherIndex<T> {
   /** The items that were added last, in order. */
   readonly #recent: T[] = []
   #additions = 0
+  #deletions = 0
 
   override add(item: T, matchers: readonly Matcher[], order: number): void {
     super.add(item, matchers, order)
@@ -30,14 +32,21 @@ export class RememberedMatches<T> extends MatcherIndex<T> {
     if (this.#recent.push(item) > maxRecent) this.#recent.shift()
   }
 
+  override delete(item: T): void {
+    super.delete(item)
+    this.#deletions++
+  }
+
   override matching(labels: LabelSet): readonly T[] {
     const known = this.#known.get(labels)
     const missed = this.#additions - (known?.additions ?? 0)
     if (known === undefined || missed > maxRecent) {
       const { items, tested, isComplete } = this.search(labels)
-      if (isComplete && tested > fewCandidates) this.#known.set(labels, { additions: this.#additions, items })
+      if (isComplete && tested > fewCandidates)
+        this.#known.set(labels, { additions: this.#additions, deletions: this.#deletions, items })
       return items
     }
+    if (missed === 0 && known.deletions === this.#deletions) return known.items
     const added: T[] = []
     let isComplete = true
     for (let index = this.#recent.length - missed; index < this.#recent.length; index++) {
@@ -48,7 +57,7 @@ export class RememberedMatches<T> extends MatcherIndex<T> {
     }
     const items = this.#merged(known.items, added)
     // Otherwise, the result of a slow matcher is still to come.
-    if (isComplete) Object.assign(known, { additions: this.#additions, items })
+    if (isComplete) Object.assign(known, { additions: this.#additions, deletions: this.#deletions, items })
     return items
   }
 

@@ -260,3 +260,37 @@ test('the page of a link names who could not be reached, and the next shift', as
   expect(y + height).toBeLessThan(phone.viewport.height)
   expect(tab.complaints).toEqual([])
 })
+
+test('a silence that is planned before the next step takes its time from the open pages', async () => {
+  await using scratch = await scratchDirectory()
+  await using smtp = await mailServer()
+  await using browser = await openBrowser()
+  const config = {
+    global: { smtp_smarthost: smtp.smarthost, smtp_from: 'tocsin@example.org', smtp_require_tls: false },
+    route: { receiver: 'day', group_wait: '1s', group_interval: '1h', escalate: [{ after: '45m', receiver: 'lead' }] },
+    receivers: ['day', 'lead'].map((name) => ({
+      name,
+      acknowledge_links: true,
+      email_configs: [{ to: `${name}@example.org` }],
+    })),
+  }
+  const configFile = await scratch.write('alertmanager.yml', JSON.stringify(config))
+  await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
+  const inMinutes = (minutes: number) => new Date(Date.now() + minutes * 60_000).toISOString()
+  await router.post('/api/v2/alerts', [{ labels: { alertname: 'DiskFull' }, endsAt: inMinutes(120) }])
+  await expect.poll(() => smtp.mails, { timeout: 20_000 }).toHaveLength(1)
+  const link = /#\/acknowledge\/[^"]+/.exec(smtp.mails[0]?.html ?? '')?.[0]
+  await using tab = await openPage(browser, `${router.url}/${link}`, phone)
+  await using list = await openPage(browser, `${router.url}/#/alerts`)
+  const badge = list.page.getByText(/escalates in .* to lead/)
+  await badge.waitFor()
+  await tab.page.getByText(/^lead at/).waitFor()
+
+  const matchers = [{ name: 'alertname', value: 'DiskFull', isRegex: false }]
+  const period = { startsAt: inMinutes(20), endsAt: inMinutes(50) }
+  await router.post('/api/v2/silences', { matchers, ...period, createdBy: 'ops', comment: 'Resizing' })
+  await badge.waitFor({ state: 'detached' })
+  await tab.page.getByText(/^none before a planned silence begins at \S/).waitFor()
+  await tab.page.getByRole('button', { name: 'Escalate now' }).waitFor()
+  expect([...tab.complaints, ...list.complaints]).toEqual([])
+})

@@ -93,6 +93,7 @@ export async function withScriptedServices(
     call,
     postYaml: async (url: string, payload: string) =>
       (await app.server.inject({ method: 'POST', url, payload, headers: { 'content-type': 'application/yaml' } })).body,
+    now: () => clock.now(),
     until: (second: number) => clock.advanceTo(start + second * 1000),
     /** The names begin with `Alert`. */
     fire: (names: string, labels = {}) => post(names, start + 9e9, labels),

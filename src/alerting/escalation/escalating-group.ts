@@ -10,7 +10,6 @@ import type { Timer } from '../../platform/event-loop/clock.ts'
 import { firingMessage } from '../delivery/delivery-status.ts'
 import type { Recipient } from '../delivery/retries/delivery-loops.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
-import { type Activity, activityOf } from '../pipeline/time-intervals.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import type { EscalationState } from './escalation-state.ts'
 import type { EvaluationQueue } from './evaluation-queue.ts'
@@ -18,6 +17,7 @@ import { GroupWaits, type WaitSources } from './group-waits.ts'
 import { isDueAt } from './progress.ts'
 import { RouteReceiver } from './route-receiver.ts'
 import { StepDelivery } from './step-delivery.ts'
+import { type ComingSteps, StepTimes } from './step-times.ts'
 import { type Step, type StepRequest, stepsOf } from './steps.ts'
 import { resumedSince, runningSince } from './wait.ts'
 
@@ -36,19 +36,11 @@ export interface EscalatingAlert {
   readonly alert: Alert
   /** The receiver of the route. */
   readonly from: string
-  /** True if the alert's wait is not running, because the alert is acknowledged or suppressed. */
-  readonly isStopped: boolean
-  /**
-   * The steps that the alert has not reached, with their due times. `at` is undefined if `isStopped`, or if the route
-   * goes off duty first.
-   */
-  readonly awaited: readonly (Step & { readonly at: Instant | undefined })[]
+  /** The start of the wait that counts for the alert. Undefined while the alert is acknowledged or suppressed. */
+  readonly since: Instant | undefined
+  /** The steps that the alert has not reached. */
+  readonly awaited: readonly Step[]
   readonly reached: readonly Step[]
-  /**
-   * The time at which a time interval begins to mute the route. Set only if an awaited step would be due at or after
-   * that time.
-   */
-  readonly offDutyAt: Instant | undefined
 }
 
 /** What a forecast needs of a step. */
@@ -64,6 +56,7 @@ export class EscalatingGroup {
   readonly waits: GroupWaits
   readonly #sources: GroupSources
   readonly #routeReceiver: RouteReceiver
+  readonly #stepTimes: StepTimes
   readonly #deliveries = new Map<string, StepDelivery>()
   #timer: Timer | undefined
   #evaluateAt: Instant = Number.POSITIVE_INFINITY
@@ -73,11 +66,6 @@ export class EscalatingGroup {
    */
   #flushBy: Instant = Number.POSITIVE_INFINITY
   #isStopped = false
-  /**
-   * Whether the route is on duty, and until what time. Cached until the next evaluation, because `stateOf` needs it for
-   * each alert.
-   */
-  #activity: Activity | undefined
   /** Whether a step has been due. Until then, the steps need only the group's resolutions. */
   #hasEscalated = false
 
@@ -86,6 +74,7 @@ export class EscalatingGroup {
     this.waits = new GroupWaits(group, sources)
     this.#sources = sources
     this.#routeReceiver = new RouteReceiver(group, this.waits, sources)
+    this.#stepTimes = new StepTimes(group, this.waits, sources)
   }
 
   /**
@@ -170,7 +159,7 @@ export class EscalatingGroup {
    * waiting with its group.
    */
   stateOf(alert: Alert): EscalatingAlert | undefined {
-    const { clock, acknowledgements, startAt } = this.#sources
+    const { clock, acknowledgements } = this.#sources
     const { group, waits } = this
     const { fingerprint } = alert.labels
     const progress = waits.progressOf(alert)
@@ -179,34 +168,30 @@ export class EscalatingGroup {
     const since =
       isWaiting && !acknowledgements.find(fingerprint) ? (runningSince(waits.wait) ?? progress?.since) : undefined
     if (isResolvedAt(alert, clock.now()) || (progress ?? since) === undefined) return undefined
-    const earliest = Math.max(startAt(), progress ? clock.now() : group.nextFlush)
     const isReached = ({ id, from }: Step): boolean =>
       from === group.route.receiver && progress?.reached.some((each) => each.id === id) === true
-    const awaited = this.steps
-      .filter((step) => !isReached(step))
-      .map((step) => ({ ...step, at: since && Math.max(since + step.after, earliest) }))
-    const endOfDuty = since && this.#endOfDuty()
-    const isOffDuty = ({ at }: EscalatingAlert['awaited'][number]): boolean => !!at && !!endOfDuty && at >= endOfDuty
-    return {
-      alert,
-      from: group.route.receiver,
-      isStopped: since === undefined,
-      awaited: awaited.map((step) => (isOffDuty(step) ? { ...step, at: undefined } : step)),
-      offDutyAt: awaited.some(isOffDuty) ? endOfDuty : undefined,
-      reached: this.steps.filter(isReached),
-    }
+    const { reached = [], awaited = [] } = Object.groupBy(this.steps, (step) =>
+      isReached(step) ? 'reached' : 'awaited',
+    )
+    return { alert, from: group.route.receiver, since, awaited, reached }
+  }
+
+  /** Like `stateOf`, with the times at which the awaited steps are expected. */
+  forecastOf(alert: Alert): (EscalatingAlert & ComingSteps) | undefined {
+    const state = this.stateOf(alert)
+    return state && { ...state, ...this.#stepTimes.of(alert, state.awaited, state.since) }
   }
 
   /** Returns, for a forecast, the steps that an alert has reached and the awaited steps that have a due time. */
   stepsFor(alert: Alert): readonly ForecastStep[] {
-    const { reached = [], awaited = [], isStopped = true } = this.stateOf(alert) ?? {}
+    const { reached = [], coming = [], since } = this.forecastOf(alert) ?? {}
     const describe = (step: Step, dueAt?: Instant): ForecastStep => {
       const handle = this.#deliveryOf(step)
-      return { snapshot: handle.snapshot(step, isStopped ? [] : [alert.labels.fingerprint]), handle, dueAt }
+      return { snapshot: handle.snapshot(step, since === undefined ? [] : [alert.labels.fingerprint]), handle, dueAt }
     }
     return [
       ...reached.map((step) => describe(step)),
-      ...awaited.flatMap((step) => (step.at === undefined ? [] : describe(step, step.at))),
+      ...coming.flatMap((step) => (step.at === undefined ? [] : describe(step, step.at))),
     ]
   }
 
@@ -291,10 +276,10 @@ export class EscalatingGroup {
   *#advance(flushed: Notification | undefined): Generator<void, void, void> {
     if (this.#isStopped) return
     this.cancelTimer()
-    this.#activity = undefined
     const { group, waits, steps } = this
     const now = this.#sources.clock.now()
     const { hasNewWait, hasEndedInhibition, changesAt } = yield* waits.observe(now, flushed)
+    this.#stepTimes.reset()
     const since = runningSince(waits.wait) ?? Number.POSITIVE_INFINITY
     const { due = [], awaited = [] } = Object.groupBy(steps, ({ after }) => (since + after <= now ? 'due' : 'awaited'))
     const reaching: (readonly Alert[])[] = []
@@ -373,12 +358,6 @@ export class EscalatingGroup {
       yield
     }
     return results
-  }
-
-  #endOfDuty(): Instant | undefined {
-    const { current, clock } = this.#sources
-    this.#activity ??= activityOf(this.group.route, current().config.timeIntervals, clock.now())
-    return this.#activity.isActive ? this.#activity.until : undefined
   }
 
   /** Ends the retries of the steps that a reload has removed. `RetiredPaths` closes their incidents. */

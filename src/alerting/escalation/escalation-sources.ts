@@ -10,6 +10,7 @@ import type { RotaDelivery } from '../delivery/rotas/rota-delivery.ts'
 import type { Group } from '../dispatch/group.ts'
 import type { Generation } from '../generation/generation.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
+import type { SilenceStore } from '../silences/silence-store.ts'
 
 export interface EscalationSources {
   readonly clock: Clock
@@ -17,6 +18,7 @@ export interface EscalationSources {
   readonly acknowledgements: Pick<AcknowledgementStore, 'find' | 'endOf' | 'expiredAt' | 'passOn' | 'wasPassedOn'>
   readonly delivery: Pick<RotaDelivery, 'destinationsOf' | 'recipientsOf' | 'drop' | 'release'>
   readonly rotas: Pick<RotaStore, 'leadsTo'>
+  readonly silences: Pick<SilenceStore, 'versionAt' | 'nextTransition' | 'nextStart'>
   readonly currentState: Pick<CurrentState, 'prepare' | 'awaitsResend'>
   /** No step is sent before this time. */
   readonly startAt: () => Instant

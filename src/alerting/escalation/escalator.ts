@@ -18,6 +18,7 @@ import type { EscalationSources } from './escalation-sources.ts'
 import type { EscalationState } from './escalation-state.ts'
 import { EvaluationQueue } from './evaluation-queue.ts'
 import { isDueAt } from './progress.ts'
+import type { ComingSteps } from './step-times.ts'
 import { type Step, type StepRequest, unionOfSteps } from './steps.ts'
 import { SuppressionWatch, type WatchSources } from './suppression-watch.ts'
 
@@ -175,10 +176,10 @@ export class Escalator {
   }
 
   /** Yields each alert whose escalation has begun, once for each of its routes. */
-  *alerts(): Generator<EscalatingAlert> {
+  *alerts(): Generator<EscalatingAlert & ComingSteps> {
     for (const each of this.#groups.values()) {
       for (const alert of each.group.alerts) {
-        const state = each.stateOf(alert)
+        const state = each.forecastOf(alert)
         if (state !== undefined) yield state
       }
     }
@@ -240,7 +241,7 @@ export class Escalator {
     const states = this.groupsOf(alert.labels).map((each) => each.stateOf(alert))
     return states.length < 2
       ? []
-      : states.flatMap((state) => (state?.isStopped ? state.reached.map(({ id }) => id) : []))
+      : states.flatMap((state) => (state && state.since === undefined ? state.reached.map(({ id }) => id) : []))
   }
 
   #groupsWith(labels: LabelSet): readonly Group[] {

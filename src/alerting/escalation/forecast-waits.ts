@@ -29,6 +29,8 @@ interface ForecastWaitsOptions {
   /** The route's `group_interval`. */
   readonly maxGap: Duration
   readonly outlookAt: (at: Instant) => Outlook
+  /** Returns the group's first flush at a time or later. */
+  readonly flushFrom: (time: Instant) => Instant
 }
 
 /** The most changes that one forecast simulates. A recurring time interval would produce changes forever. */
@@ -59,6 +61,17 @@ export class ForecastWaits {
     return undefined
   }
 
+  /** Simulates the waits until one begins, for the first time or again, and returns that time. */
+  nextStart(): Instant {
+    const countBegun = (): number => [...this.#progress.values()].filter(Boolean).length
+    const begun = countBegun()
+    while (Number.isFinite(this.#next) && this.#changes++ < maxChanges) {
+      const at = this.#next
+      if (this.#observe(at).length > 0 || countBegun() > begun) return at
+    }
+    return this.#next
+  }
+
   /**
    * Sets `nextStep` in a notification to the route's receiver from the simulated wait. `nextStep` decides whether a
    * rate limit may hold the notification.
@@ -71,16 +84,16 @@ export class ForecastWaits {
   }
 
   #observe(now: Instant): NewWait['reasons'] {
-    const { outlookAt, maxGap, waits } = this.#options
+    const { outlookAt, flushFrom, maxGap, waits } = this.#options
     const { passing, answerTo, changesAt } = outlookAt(now)
-    // `wasWaiting` can be false for all alerts: it is needed to detect new answers, and no one answers in a forecast.
+    const flushedAt = flushFrom(now) === now ? now : undefined
     const observed = Array.from(this.#progress, ([alert, known]) => ({
       alert,
       known,
-      wasWaiting: false,
+      wasWaiting: known?.since !== undefined,
       isSuppressed: !passing.has(alert),
       answer: answerTo(alert),
-      flushedAt: undefined,
+      flushedAt,
     }))
     const { alerts, wait } = planEvaluation(this.#wait, observed, {
       now,
@@ -89,7 +102,9 @@ export class ForecastWaits {
     })
     for (const { alert, progress } of alerts) this.#progress.set(alert, progress)
     this.#wait = wait
-    this.#next = changesAt
+    // The wait of a new alert begins at its first flush.
+    const hasNew = alerts.some(({ progress, isUnanswered }) => isUnanswered && progress === undefined)
+    this.#next = hasNew ? Math.min(changesAt, flushFrom(now + 1)) : changesAt
     return alerts
       .filter(({ known, progress }) => hasBegunAgain(known, progress))
       .map(({ progress }) => progress?.renotify)

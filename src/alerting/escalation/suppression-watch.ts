@@ -4,7 +4,6 @@
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import type { Timer } from '../../platform/event-loop/clock.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
-import type { SilenceStore } from '../silences/silence-store.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 
 /**
@@ -13,9 +12,8 @@ import type { EscalationSources } from './escalation-sources.ts'
  */
 const minPause: Duration = second
 
-export interface WatchSources extends Pick<EscalationSources, 'clock' | 'bus' | 'current'> {
+export interface WatchSources extends Pick<EscalationSources, 'clock' | 'bus' | 'current' | 'silences'> {
   readonly alerts: Pick<AlertStore, 'subscribe'>
-  readonly silences: Pick<SilenceStore, 'versionAt' | 'nextTransition'>
 }
 
 /** Costs nothing until it is started. */

@@ -16,11 +16,11 @@ export interface ExpectedEntry {
 /** Returns the entry as a flush at this time finds it. */
 export function entryAt(entry: ExpectedEntry, at: Instant): ExpectedEntry {
   const { last, drop } = entry
-  return last && drop && at >= drop.at ? { last: last.without(drop.alerts) } : entry
+  return drop && at >= drop.at ? { last: last?.without(drop.alerts) } : entry
 }
 
 export interface ComingChanges {
-  /** When a suppression, an acknowledgement or a shift ends next. */
+  /** When a planned silence matters next, or a suppression, an acknowledgement or a shift ends. */
   readonly changesAt: Instant
   /** If the forecast is about one alert, and that is suppressed: until when. Otherwise 0. */
   readonly suppressedUntil: Instant

@@ -80,7 +80,7 @@ export interface ExplainedTarget extends Target {
   readonly isAcknowledged: boolean
   /** The first message from now on that has the alert. Undefined if none is expected, and for a fallback. */
   readonly next: Forecast | undefined
-  /** The last of these messages up to the explained time, and the first after it. Undefined if there are too many. */
+  /** The last of these messages up to the explained time, and the first after it. Undefined if they are not known. */
   readonly around: { readonly last: Forecast | undefined; readonly next: Forecast | undefined } | undefined
 }
 
@@ -142,6 +142,8 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
   const explain = (what: Subject) => explainDestinations(what, alert.labels, sources)
   const escalating = group && escalator.of(group)
   const steps = (grouped && escalating?.stepsFor(grouped)) ?? []
+  // When a wait begins, the steps may be paged again, with other alerts than now. The forecast does not follow that.
+  const restartsAt = flushes && steps.length > 0 ? new Forecaster(snapshot, flushes, sources).nextStartOfWait() : 0
   return {
     route,
     groupKey: key,
@@ -157,14 +159,19 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
       snapshot,
       handle: group,
       flushes,
-      startsAt: group?.timer.flushes === 0 ? flushes?.first : undefined,
+      addressedAt: Math.max(at, (group?.timer.flushes === 0 && flushes?.first) || at),
     }),
     steps: steps.flatMap(({ snapshot, handle, dueAt }) =>
       explain({
         snapshot,
         handle,
-        startsAt: dueAt,
-        flushes: flushes && { ...flushes, first: dueAt ?? flushes.first },
+        addressedAt: dueAt ?? at,
+        flushes: flushes && {
+          ...flushes,
+          escalation: undefined,
+          first: dueAt ?? flushes.first,
+          until: Math.max(restartsAt, (dueAt ?? 0) + 1),
+        },
       })
         .slice(0, 1)
         .map((destination) => ({ ...destination, dueAt })),
@@ -177,19 +184,20 @@ interface Subject {
   readonly snapshot: Notification
   readonly handle: GroupHandle | undefined
   readonly flushes: Flushes | undefined
-  /** When its first notification is due, if that is still to come. */
-  readonly startsAt: Instant | undefined
+  /**
+   * For a rota, the member who is on call at this time is explained. It is the explained time, or a later first flush.
+   * For a step that is still to come, it is the step's due time, even if that is before the explained time.
+   */
+  readonly addressedAt: Instant
 }
 
 function explainDestinations(
-  { snapshot, handle, flushes, startsAt }: Subject,
+  { snapshot, handle, flushes, addressedAt }: Subject,
   about: LabelSet,
   sources: ExplanationSources,
 ): readonly ExplainedDestination[] {
   const { deliveries, acknowledgements, rotas, at } = sources
   const { notification: passed } = previewStages(snapshot, { at }, sources)
-  // For a rota, this explains the member who is on call at the explained time, or at the first notification.
-  const addressedAt = Math.max(at, startsAt ?? at)
   const duty = rotas.dutyAt(snapshot.receiver, addressedAt)
   const forecaster = flushes && new Forecaster(snapshot, { ...flushes, duty }, sources)
   return deliveries.rotaDelivery
@@ -201,13 +209,15 @@ function explainDestinations(
       targets: targets.map((target) => {
         const update = deliveries.loops.updateFor(passed, target)
         const own = index === 0 ? forecaster : undefined
+        const nearest = own && around(at, own.flushes(target, about))
         return {
           ...target,
           status: target.deliveryStatusOf(about),
           reason: update?.alerts.length ? update.reason : undefined,
           isAcknowledged: acknowledgements.covers(passed),
           next: own?.next(target, about),
-          around: own && around(at, own.flushes(target, about)),
+          // The forecast of a step ends when the escalation restarts, so what it has last may not be the last message.
+          around: snapshot.path.step && !nearest?.next ? undefined : nearest,
         }
       }),
     }))

@@ -1,8 +1,10 @@
 // Predicts the next message to an integration, if all alerts stay as they are. It simulates the coming flushes with the
 // functions that decide about real ones. A silence may last for thousands of flushes, so it skips to the next time at
-// which something changes: a repeat is due, or a suppression, an acknowledgement or a shift ends.
+// which something changes: a repeat is due, a planned silence matters, or a suppression, an acknowledgement or a
+// shift ends.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import type { StopReason } from '../../model/events/event.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { type Notification, type NotificationReason, withLatestRenotify } from '../../model/notification.ts'
 import type { Period } from '../../model/rota.ts'
@@ -17,7 +19,6 @@ import type { FlushContext } from '../flush/flush-context.ts'
 import { previewStages, type StageResult } from '../flush/remove-suppressed.ts'
 import { mustPostponeResolutions } from '../flush/unconfirmed-rules.ts'
 import { LastNotification } from '../notification-log/last-notification.ts'
-import type { Suppression } from '../pipeline/pipeline.ts'
 import { isShift } from '../pipeline/shifts.ts'
 import type { StageObservers } from '../pipeline/stage.ts'
 import { activityOf, endOfMuting } from '../pipeline/time-intervals.ts'
@@ -42,7 +43,12 @@ export interface Flushes {
   readonly handoverIn: (span: TimeSpan) => Instant | undefined
   /** For the member of a rota: when it is on call. Only the flushes in this time notify it. */
   readonly duty?: Period | undefined
-  /** On a route with steps, there is a further flush when the wait of an alert begins again, but not before `from`. */
+  /** For a step: no flush is simulated from this time on. */
+  readonly until?: Instant
+  /**
+   * On a route with steps, there is a further flush when the wait of an alert begins again, but not before `from`.
+   * Undefined for the steps themselves.
+   */
   readonly escalation?:
     | { readonly waits: GroupWaits; readonly nextStepAt: Instant | undefined; readonly from: Instant }
     | undefined
@@ -50,7 +56,7 @@ export interface Flushes {
 
 interface ForecastFlush extends StageResult {
   readonly passing: ReadonlySet<Alert>
-  /** When a suppression, an acknowledgement or a shift ends next. */
+  /** When a planned silence matters next, or a suppression, an acknowledgement or a shift ends. */
   readonly changesAt: Instant
   /** When the group is flushed early, because its alerts no longer wait for the `StartupGracePeriod`. */
   readonly earlyFlushAt: Instant
@@ -116,24 +122,28 @@ export class Forecaster {
    */
   *flushes(target: Recipient, about?: LabelSet): Generator<Forecast> {
     let entry = this.#entryOf(target)
-    const waits = this.#forecastWaits(about)
+    const waits = this.#forecastWaits()
     const dutyStartsAt = this.#flushes.duty?.startsAt ?? 0
     let scheduled = firstFlushFrom(dutyStartsAt, this.#flushes)
     // An earlier flush has reported the resolved alerts to another member.
     let hasResolved = dutyStartsAt <= this.#flushes.first
     for (let count = 0; count < maxFlushes; count++) {
       const { at, reasons } = waits?.nextNewWait(scheduled) ?? { at: scheduled, reasons: [] }
-      // The forecast ends with the member's shift. For a step, it also ends when the escalation restarts.
-      if (at >= this.#dutyEndsAt || (this.#isStep && reasons.length > 0)) return
+      if (at >= Math.min(this.#dutyEndsAt, this.#flushes.until ?? never)) return
       if (at < dutyStartsAt) continue
       const { notification: passed, isPostponed, changesAt, earlyFlushAt } = this.#flushAt(at, { hasResolved })
-      const notification = withLatestRenotify(waits && !this.#isStep ? waits.withNextStep(passed) : passed, reasons)
+      const notification = withLatestRenotify(waits?.withNextStep(passed) ?? passed, reasons)
       entry = yield* this.#deliver(notification, entryAt(entry, at), { target, about })
       hasResolved &&= isPostponed
       const changes = { changesAt, suppressedUntil: this.#endOfSuppressions(about, at) }
       const dueAt = nextPossibleMessage(notification, entry, changes)
       scheduled = Math.min(firstFlushFrom(dueAt, this.#flushes), earlyFlushAt)
     }
+  }
+
+  /** Returns when an alert of the group next begins to wait for an answer, for the first time or again. */
+  nextStartOfWait(): Instant {
+    return this.#forecastWaits()?.nextStart() ?? never
   }
 
   #entryOf(target: Recipient): ExpectedEntry {
@@ -148,19 +158,24 @@ export class Forecaster {
     entry: ExpectedEntry,
     { target, about }: { readonly target: Recipient; readonly about: LabelSet | undefined },
   ): Generator<Forecast, ExpectedEntry> {
-    const { loops, rateLimits } = this.#context.deliveries
+    const { loops, rateLimits, rotaDelivery } = this.#context.deliveries
     const { groupKey, now: at } = notification
     const update = loops.updateFor(notification, { last: entry.last, sendResolved: target.sendResolved })
     if (update === undefined) return entry
-    if (update.alerts.some(({ labels }) => labels.equals(about ?? labels))) {
-      const digest = rateLimits.digestFor(update, notification, target.integration)
+    const counts = ({ labels }: Alert): boolean => labels.equals(about ?? labels)
+    if (update.alerts.some(counts)) {
+      const digest = rateLimits.digestFor(update, rotaDelivery.toOnCall(notification), target.integration)
+      // A digest drops what is suppressed when it is due. A later flush then finds the alerts unsent.
+      if (digest && !this.#flushAt(digest.dueAt, { hasResolved: true }).notification.alerts.some(counts))
+        return { ...entry, drop: entry.drop ?? { at: digest.dueAt, alerts: [] } }
       yield { at: digest?.dueAt ?? at, by: digest ? 'digest' : 'flush', reason: update.reason }
     }
     return { ...entry, last: new LastNotification({ groupKey, at, ...update }) }
   }
 
-  get #isStep(): boolean {
-    return this.#snapshot.path.step !== undefined
+  /** They decide whether a silence for some receivers applies. */
+  get #receiverLabels(): LabelSet | undefined {
+    return this.#context.generation.receiverLabels.get(this.#snapshot.receiver)
   }
 
   get #dutyEndsAt(): Instant {
@@ -168,16 +183,12 @@ export class Forecaster {
   }
 
   /** Returns undefined on a route without steps. */
-  #forecastWaits(about: LabelSet | undefined): ForecastWaits | undefined {
+  #forecastWaits(): ForecastWaits | undefined {
     const { acknowledgements, generation } = this.#context
     const { escalation, interval: maxGap } = this.#flushes
     if (escalation === undefined) return undefined
-    // At a step, only the alert's own wait counts. But an acknowledged alert gets there only along with others.
-    const only = this.#isStep && about && !acknowledgements.find(about.fingerprint) ? about : undefined
     const snapshot = this.#snapshot
-    const firing = snapshot.alerts.filter(
-      (alert) => !isResolvedAt(alert, snapshot.now) && alert.labels.equals(only ?? alert.labels),
-    )
+    const firing = snapshot.alerts.filter((alert) => !isResolvedAt(alert, snapshot.now))
     const outlookAt = (now: Instant): Outlook => {
       const { passing, changesAt } = this.#flushAt(now, { hasResolved: false })
       const suppressed = firing.filter((alert) => !passing.has(alert))
@@ -189,7 +200,8 @@ export class Forecaster {
           answerOf(acknowledgements.find(fingerprint, now), silenced.has(fingerprint)),
       }
     }
-    return new ForecastWaits({ ...escalation, firing, maxGap, outlookAt })
+    const flushFrom = (time: Instant): Instant => firstFlushFrom(time, this.#flushes)
+    return new ForecastWaits({ ...escalation, firing, maxGap, outlookAt, flushFrom })
   }
 
   /** Returns the alerts that wait for a digest, and whether it is going to list them. */
@@ -226,15 +238,35 @@ export class Forecaster {
     let changesAt = (isPagedAgain && activityOf(snapshot, timeIntervals, at).until) || never
     const onStopped: StageObservers['onStopped'] = (reason, stopped) => {
       // Time intervals stop all alerts alike.
-      for (const { by } of reason === 'silenced' ? stopped : stopped.slice(0, 1))
-        changesAt = Math.min(changesAt, this.#endOf({ reason, by }, at))
+      const asked = new Set((reason === 'silenced' ? stopped : stopped.slice(0, 1)).map((each) => each.fingerprint))
+      for (const { labels } of alerts)
+        if (asked.has(labels.fingerprint)) changesAt = Math.min(changesAt, this.#endOf(reason, labels, at))
     }
     const result = previewStages({ ...snapshot, alerts }, { at, onStopped }, this.#context)
     for (const { labels } of result.notification.alerts)
       changesAt = Math.min(changesAt, acknowledgements.endOf(labels.fingerprint, at) ?? never)
+    changesAt = Math.min(changesAt, this.#nextPlannedSilence(result.notification))
     const flush = { ...this.#inGracePeriod(result, alerts), passing: new Set(result.notification.alerts), changesAt }
     this.#results.set(`${at} ${hasResolved}`, flush)
     return flush
+  }
+
+  /**
+   * Returns when a silence that has not begun first matters. On a route with steps, its start stops the alert's wait.
+   * With `renotify`, its end causes a message. Any other silence only suppresses the flushes that fall into it, and
+   * stopping for each would use up `maxFlushes`.
+   */
+  #nextPlannedSilence(passed: Notification): Instant {
+    const { acknowledgements, endedSilences, silences } = this.#context
+    const { alerts, now } = passed
+    if (passed.path.step || acknowledgements.covers(passed)) return never
+    const receiver = this.#receiverLabels
+    let next = never
+    for (const { labels } of alerts) {
+      if (this.#flushes.escalation) next = Math.min(next, silences.nextStart(labels, now, receiver))
+      else next = Math.min(next, endedSilences.nextEnd(labels, now, receiver))
+    }
+    return next
   }
 
   /** Applies what the phases `scheduleEarlyFlush` and `postponeResolutions` do after a start. */
@@ -256,13 +288,13 @@ export class Forecaster {
     if (about === undefined) return 0
     const alerts = this.#snapshot.alerts.filter(({ labels }) => labels.equals(about))
     const suppressions = this.#context.generation.pipeline.suppressionsOf({ ...this.#snapshot, alerts }, at)
-    return Math.max(0, ...suppressions.map((each) => this.#endOf(each, at)))
+    return Math.max(0, ...suppressions.map(({ reason }) => this.#endOf(reason, about, at)))
   }
 
   /** Returns when a suppression ends by itself. One that ends only when alerts change, as an inhibition, never does. */
-  #endOf({ reason, by }: Suppression, at: Instant): Instant {
+  #endOf(reason: StopReason, labels: LabelSet, at: Instant): Instant {
     const { silences, generation } = this.#context
-    if (reason === 'silenced') return Math.max(...by.map((id) => silences.get(id)?.endsAt.at ?? never))
+    if (reason === 'silenced') return silences.silencedUntil(labels, at, this.#receiverLabels)
     const isTimed = reason === 'muted' || reason === 'inactive'
     return (isTimed ? endOfMuting(this.#snapshot, generation.config.timeIntervals, at) : undefined) ?? never
   }

@@ -81,6 +81,11 @@ export class EndedSilences implements Disposable {
     return last
   }
 
+  /** Returns when the next of these silences ends that matches `labels`, or Infinity. */
+  nextEnd(labels: LabelSet, after: Instant, receiver: LabelSet | undefined): Instant {
+    return this.#copies.size === 0 ? Number.POSITIVE_INFINITY : this.#index.nextStart(labels, after, receiver)
+  }
+
   [Symbol.dispose](): void {
     for (const unsubscribe of this.#unsubscribe) unsubscribe()
   }

@@ -34,6 +34,31 @@ function indexOf(silences: readonly Silence[]): SilenceIndex {
 
 describe('SilenceIndex', () => {
   it.each([
+    { at: 0, nextStart: 10, silencedUntil: 0 },
+    { at: 10, nextStart: 15, silencedUntil: 40 },
+    { at: 35, nextStart: 50, silencedUntil: 40 },
+    { at: 50, nextStart: Number.POSITIVE_INFINITY, silencedUntil: 60 },
+  ])('knows at $at when silences next start and end, and keeps its version', ({ at, ...expected }) => {
+    // The last was expired before it began.
+    const periods = [
+      [30, 40],
+      [10, 20],
+      [15, 30],
+      [50, 60],
+      [45, 45],
+    ]
+    const own = periods.map(([from, to]) => silence(`${from}`, parse('a=1'), { from, to }))
+    const index = indexOf([...own, silence('other', parse('a=2'), { from: 5, to: 100 })])
+    const labels = LabelSet.fromRecord({ a: '1' })
+    const version = index.versionAt(now)
+    expect({
+      nextStart: index.nextStart(labels, now + at) - now,
+      silencedUntil: index.silencedUntil(labels, now + at) - now,
+    }).toEqual(expected)
+    expect(index.versionAt(now)).toBe(version)
+  })
+
+  it.each([
     { matchers: 'a=1', labels: { a: '1' }, found: true },
     { matchers: 'a=1', labels: { a: '2' }, found: false },
     { matchers: 'a=1', labels: {}, found: false },

@@ -128,6 +128,33 @@ export class SilenceIndex {
     return active.map(({ id }) => id).filter((id, index, ids) => id !== ids[index - 1])
   }
 
+  /**
+   * Returns the first time after `after` at which a silence that matches `labels` starts, or Infinity. Unlike
+   * `nextTransition`, it leaves the version alone, so it may be asked about the future. See `silencedBy`.
+   */
+  nextStart(labels: LabelSet, after: Instant, receiver?: LabelSet): Instant {
+    this.#prepareFor(after)
+    let next = Number.POSITIVE_INFINITY
+    for (const silence of this.#matchers.matching(labels)) {
+      const { at } = silence.startsAt
+      if (at > after && at < Math.min(next, silence.endsAt.at) && appliesTo(silence, receiver)) next = at
+    }
+    return next
+  }
+
+  /**
+   * Returns the first time from `at` on at which no silence applies to `labels`. With silences from 10:00 to 11:00 and
+   * from 10:30 to 12:00, that is 12:00. See `silencedBy`.
+   */
+  silencedUntil(labels: LabelSet, at: Instant, receiver?: LabelSet): Instant {
+    this.#prepareFor(at)
+    const remaining = this.#matchers.matching(labels).filter((each) => each.endsAt.at > at && appliesTo(each, receiver))
+    let until = at
+    for (const { startsAt, endsAt } of remaining.sort((one, other) => one.startsAt.at - other.startsAt.at))
+      if (startsAt.at <= until) until = Math.max(until, endsAt.at)
+    return until
+  }
+
   /** False if no silence needs the regular expression engine. In that case, `findSlowMatcher` never finds a matcher. */
   get hasRegexps(): boolean {
     this.load()

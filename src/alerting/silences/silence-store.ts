@@ -112,6 +112,16 @@ export class SilenceStore {
     return this.#index.nextTransition(now)
   }
 
+  /** See `SilenceIndex.nextStart`. */
+  nextStart(labels: LabelSet, after: Instant, receiver?: LabelSet): Instant {
+    return this.#index.nextStart(labels, after, receiver)
+  }
+
+  /** See `SilenceIndex.silencedUntil`. */
+  silencedUntil(labels: LabelSet, at: Instant, receiver?: LabelSet): Instant {
+    return this.#index.silencedUntil(labels, at, receiver)
+  }
+
   get(id: string): Silence | undefined {
     return this.#rows.get(id)?.silence
   }

@@ -1,6 +1,7 @@
 // GET /api/tocsin/v1/escalations, and the group of a link to acknowledge.
 
 import type { EscalatingAlert } from '../../alerting/escalation/escalating-group.ts'
+import type { ComingSteps } from '../../alerting/escalation/step-times.ts'
 import { invalidRequest } from '../../api/api-route.ts'
 import { listResponse } from '../../api/response/record-responses.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
@@ -59,7 +60,7 @@ export function escalationRoutes(needs: LinkSources, history: HistoryReader | un
 }
 
 function wireEscalation(
-  { alert, from, reached, awaited: [next] }: EscalatingAlert,
+  { alert, from, reached, coming: [next] }: EscalatingAlert & ComingSteps,
   { coordinator }: LinkSources,
 ): WireEscalation {
   return {

@@ -53,18 +53,20 @@ export function* receiversOnRequest(alerts: readonly Alert[], { coordinator }: P
 function* nextStep(alerts: readonly Alert[], { coordinator }: Visit) {
   let next: { readonly receiver: string; readonly at: Instant } | undefined
   let offDutyAt: Instant | undefined
+  let silencedAt: Instant | undefined
   for (const alert of alerts) {
     for (const group of coordinator.escalator.groupsOf(alert.labels)) {
-      const state = group.stateOf(alert)
-      const [{ receiver = '', at = undefined } = {}] = state?.awaited ?? []
+      const state = group.forecastOf(alert)
+      const [{ receiver = '', at = undefined } = {}] = state?.coming ?? []
       offDutyAt ??= state?.offDutyAt
+      if (state?.silencedAt !== undefined) silencedAt = Math.min(state.silencedAt, silencedAt ?? state.silencedAt)
       if (at !== undefined && at < (next?.at ?? Number.POSITIVE_INFINITY)) next = { receiver, at }
     }
     yield
   }
   const onCall = next && coordinator.rotas.dutyAt(next.receiver, next.at)?.receiver
   if (next !== undefined) return { next: { ...next, ...(onCall && { onCall }), at: isoTime(next.at) } }
-  return offDutyAt === undefined ? {} : { offDutyAt: isoTime(offDutyAt) }
+  return { ...(offDutyAt && { offDutyAt: isoTime(offDutyAt) }), ...(silencedAt && { silencedAt: isoTime(silencedAt) }) }
 }
 
 /**

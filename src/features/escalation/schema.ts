@@ -14,7 +14,7 @@ export const linkedGroup = v.pipe(v.string(badGroup), v.regex(/^[0-9a-f]{32}$/, 
 const WireNextStep = w.component('NextStep', 'The escalation step for which an alert waits.', {
   receiver: w.text,
   onCall: w.optional(w.text, 'For the link of a group, if the receiver is a rota: the member who is on call at `at`.'),
-  at: w.optional(w.time, 'Absent while the alert is acknowledged or suppressed, and if its route goes off duty before.'),
+  at: w.optional(w.time, 'Absent while the alert is acknowledged or suppressed, and if its route goes off duty or a planned silence of it begins before.'),
 })
 
 const onRequest = w.about(w.list(w.text), 'The receivers that POST /api/tocsin/v1/escalations would page now, on all routes.')
@@ -53,6 +53,7 @@ export const WireLinkedGroup = w.component('LinkedGroup', 'The alerts to which a
   notifiedEarlier: w.about(w.list(w.text), 'Further such receivers, for which the time is no longer known, because their rate limit has held a later message.'),
   next: w.optional(WireNextStep, 'The earliest step that is due unless the alerts are acknowledged.'),
   offDutyAt: w.optional(w.time, 'Present instead of `next` if the route goes off duty before its next step: when it does.'),
+  silencedAt: w.optional(w.time, 'Present instead of `next` if a planned silence begins before the next step: when it does.'),
   onRequest,
 })
 export type WireLinkedGroup = w.Json<typeof WireLinkedGroup>

@@ -106,9 +106,7 @@ async function firingOutcomes(
 ): Promise<Outcomes> {
   if (isLater) {
     const limited = new Set(deps.config().receivers.flatMap(({ name, rateLimit }) => (rateLimit ? name : [])))
-    const outcomes = groups.flatMap((group) =>
-      laterOutcomes(context, group, { at, hasRateLimit: limited.has(group.destinations[0]?.receiver ?? '') }),
-    )
+    const outcomes = groups.flatMap((group) => laterOutcomes(context, group, { at, limited }))
     return { facts: { state: 'firing', assumes: 'keeps firing' }, outcomes }
   }
   const live = groups.flatMap((group) => presentOutcomes(context, group))

@@ -40,12 +40,25 @@ export function presentOutcomes(context: LiveContext, group: ExplainedGroup): re
 
 /** Returns the rows of a group at a later time, if the alert keeps firing. */
 export function laterOutcomes(context: LiveContext, group: ExplainedGroup, later: Later): readonly Outcome[] {
-  const ifNotified = (progress: Progress | undefined) => (progress?.state === 'notified' ? progress : undefined)
+  const suppression = suppressionOf(context, group)
   return rowsOf(group, {
-    own: (row) => laterProgress(context, row, later),
-    fallback: (row) => ifNotified(fallbackProgress(context, row)),
-    // Whether a step is reached until then depends on people, so its row only says when it would be.
-    step: (row) => (isAwaited(row) ? awaitedStep(context, row) : ifNotified(deliveryProgress(context, row))),
+    own(row) {
+      if (suppression === undefined) return laterProgress(context, row, later)
+      const { notifiedAt, sender } = deliveryProgress(context, row)
+      return { state: 'suppressed', suppression, ...defined({ notifiedAt, sender }) }
+    },
+    fallback(row) {
+      const progress = fallbackProgress(context, row)
+      return progress?.state === 'notified' ? progress : undefined
+    },
+    step(row) {
+      // Whether a step is reached until then depends on people, so its row only says when it would be.
+      if (isAwaited(row)) return awaitedStep(context, row)
+      const progress = deliveryProgress(context, row)
+      if (progress.state !== 'notified') return undefined
+      const { next: _, ...reminded } = laterProgress(context, row, later)
+      return reminded.at === progress.at ? progress : reminded
+    },
   })
 }
 
@@ -96,6 +109,13 @@ function presentProgress(context: LiveContext, row: Row): Progress {
   // An alert that ended before anything was sent has not been kept from anyone by a silence.
   if (suppression !== undefined && (isKnown || !group.hasEnded))
     return { state: 'suppressed', suppression, ...defined({ notifiedAt, sender }), ...next }
+  // A digest or an attempt does not come if the alert is suppressed by then, or if its member has handed over.
+  if (progress.next?.at !== undefined) {
+    const { next: planned, ...rest } = progress
+    if (state === 'failing' && forecast?.by === 'flush') return { ...rest, ...nextOf('attempt', forecast.at) }
+    const isMissed = state === 'held' && !group.hasEnded && !(forecast && forecast.at <= Date.parse(planned.at ?? ''))
+    return { ...rest, ...(isMissed && { cause: 'not in digest' }), ...next }
+  }
   if (progress.next !== undefined || progress.cause === 'left out') return progress
   if (group.hasEnded && state === 'waiting') return { state: 'nothing new', ...next }
   if (state === 'waiting' && context.isWaiting && !next) return { ...progress, cause: 'unconfirmed' }
@@ -105,25 +125,32 @@ function presentProgress(context: LiveContext, row: Row): Progress {
 
 interface Later {
   readonly at: Instant
-  readonly hasRateLimit: boolean
+  /** The receivers that have a rate limit. */
+  readonly limited: ReadonlySet<string>
 }
 
-function laterProgress(context: LiveContext, row: Row, { at, hasRateLimit }: Later): Progress {
+function laterProgress(context: LiveContext, row: Row, { at, limited }: Later): Progress {
   const { next, around, isAcknowledged } = row
-  const { state, notifiedAt, sender, error, cause } = deliveryProgress(context, row)
+  const { state, notifiedAt, sender, cause, ...progress } = deliveryProgress(context, row)
+  // However long ago a receiver has refused, nothing shows that it works until it has accepted a message.
+  const result = context.lastResult(row.groupKey, row.integration)
+  const error = progress.error ?? (result?.result === 'sent' ? undefined : result?.error)
   const known = defined({ notifiedAt, sender })
-  const suppression = suppressionOf(context, row.group)
+  // A step's reminder follows that of the route's receiver, so both limits count.
+  const hasRateLimit = limited.has(row.integration.receiver) || limited.has(row.group.destinations[0]?.receiver ?? '')
   const isFailing = error !== undefined || state === 'sending'
   const isDue = next !== undefined && next.at <= at
   const upcoming = (forecast: Forecast | undefined) =>
     forecast && nextOf(eventOf(forecast, { hasEnded: false, isKnown: isDue || !!notifiedAt }), forecast.at)
-  if (suppression !== undefined) return { state: 'suppressed', suppression, ...known }
   if (cause === 'left out') return { state, cause }
   if (notifiedAt === undefined) {
     if (isFailing) return { state: 'unknown', cause: 'failing now', ...defined({ error }) }
     if (state !== 'waiting' || (isDue && hasRateLimit)) return { state: 'unknown', cause: 'rate limit' }
     if (!isDue) return { state: 'waiting', ...upcoming(next) }
-  } else if (isAcknowledged) return { state: 'notified', ...known, isAcknowledged }
+  }
+  // A member may get an acknowledged alert in an earlier shift, and then does not get it again.
+  if (isAcknowledged && (notifiedAt !== undefined || pathOfKey(row.groupKey).rota))
+    return { state: 'notified', ...known, isAcknowledged }
   if (next !== undefined && !isDue)
     return { state: 'notified', ...defined({ at: notifiedAt }), ...known, ...upcoming(next) }
   // Without a time, the row says only that the integration has the alert.

@@ -159,7 +159,7 @@ export class LiveUpdates {
     if (change.config !== undefined) outdated.push('status', 'receiver-records', 'routes', 'operation')
     if (change.cluster !== undefined) outdated.push('status', 'operation')
     if (change.acknowledgements) outdated.push('acknowledgements', 'groups', 'explanations', 'latest-history')
-    if (change.escalations ?? change.config) outdated.push('escalations', 'explanations')
+    if (change.escalations ?? change.silences ?? change.config) outdated.push('escalations', 'explanations')
     if (change.escalations ?? change.acknowledgements) outdated.push('linked-group')
     if (change.rotas ?? change.config) outdated.push('rotas')
     if (change.rotas)

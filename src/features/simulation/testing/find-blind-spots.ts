@@ -68,9 +68,13 @@ function findAwaitedStep(
 ): readonly string[] {
   const { at, before, status, receiver, escalatedFrom, alerts } = excluded
   if ((at ?? before) !== undefined || status === 'resolved' || receiver + escalatedFrom === '') return []
-  for (const { alert, from, isStopped, awaited } of escalating) {
+  for (const { alert, from, since, awaited } of escalating) {
     const step = awaited.find((each) => ['', each.receiver].includes(receiver) && ['', from].includes(escalatedFrom))
-    if (isStopped || step === undefined || (alerts.length > 0 && !alerts.includes(alert.labels.get(alertNameLabel))))
+    if (
+      since === undefined ||
+      step === undefined ||
+      (alerts.length > 0 && !alerts.includes(alert.labels.get(alertNameLabel)))
+    )
       continue
     return [
       `the test ends at ${formatDuration(until)}, while ${alert.labels} is still waiting to escalate to ${step.receiver}. Give the test a later \`until\`, or limit this item with \`before\`.`,

@@ -17,7 +17,8 @@ interface TimedReceiver {
 /**
  * Failures and the next shift come from the explanation of the first alert, which is an unanswered one if there is any.
  */
-export function DeliveryFacts({ alerts, notified, notifiedEarlier, next, offDutyAt, unacknowledged }: WireLinkedGroup) {
+export function DeliveryFacts(group: WireLinkedGroup) {
+  const { alerts, notified, notifiedEarlier, next } = group
   const { data, isPending } = useExplanation(alerts[0]?.fingerprint ?? '')
   const { outcomes = [] } = data ?? {}
   // When an acknowledgement runs out, those who have been notified are paged again.
@@ -37,13 +38,7 @@ export function DeliveryFacts({ alerts, notified, notifiedEarlier, next, offDuty
       ))}
       <Failures outcomes={outcomes} />
       <dt>{coming ? t`Up next` : t`Next step`}</dt>
-      <dd>
-        {coming ? (
-          <ReceiverAt {...coming} />
-        ) : (
-          <NextStep next={next} offDutyAt={offDutyAt} isPending={isPending} isAnswered={unacknowledged.length === 0} />
-        )}
-      </dd>
+      <dd>{coming ? <ReceiverAt {...coming} /> : <NextStep {...group} isPending={isPending} />}</dd>
     </dl>
   )
 }
@@ -63,18 +58,21 @@ function Failures({ outcomes }: { readonly outcomes: readonly WireOutcome[] }) {
   )
 }
 
-interface NextStepProps {
-  readonly next: WireLinkedGroup['next']
-  readonly offDutyAt: string | undefined
+interface NextStepProps extends Pick<WireLinkedGroup, 'next' | 'offDutyAt' | 'silencedAt' | 'unacknowledged'> {
   /** Whether it is not known yet if another shift follows. */
   readonly isPending: boolean
-  readonly isAnswered: boolean
 }
 
-function NextStep({ next, offDutyAt, isPending, isAnswered }: NextStepProps) {
+function NextStep({ next, offDutyAt, silencedAt, unacknowledged, isPending }: NextStepProps) {
   if (next?.at !== undefined) return <ReceiverAt receiver={rotaLabel(next.receiver, next.onCall)} at={next.at} />
   if (isPending) return '…'
-  if (isAnswered) return t`none, because the alerts are acknowledged`
+  if (unacknowledged.length === 0) return t`none, because the alerts are acknowledged`
+  if (silencedAt !== undefined)
+    return (
+      <Trans>
+        none before a planned silence begins at <ShortTime at={silencedAt} />
+      </Trans>
+    )
   if (offDutyAt === undefined) return t`none`
   return (
     <Trans>

@@ -57,6 +57,8 @@ export interface ExplainedDestination {
   readonly groupKey: string
   /** When a fallback stands in at the latest, or when a step that the alert has not reached is due. */
   readonly dueAt: Instant | undefined
+  /** For a rota: when the shift of the explained member ends. */
+  readonly shiftEndsAt: Instant | undefined
   readonly targets: readonly ExplainedTarget[]
 }
 
@@ -206,6 +208,7 @@ function explainDestinations(
       receiver,
       groupKey,
       dueAt,
+      shiftEndsAt: duty?.endsAt,
       targets: targets.map((target) => {
         const update = deliveries.loops.updateFor(passed, target)
         const own = index === 0 ? forecaster : undefined

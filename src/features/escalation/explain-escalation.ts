@@ -64,7 +64,7 @@ function caveats(state: EscalatingAlert & ComingSteps, waits: GroupWaits): reado
   const missed = listed(cut.map(({ receiver }) => receiver))
   if (silencedAt !== undefined)
     sentences.push(
-      `A planned silence begins at ${isoTime(silencedAt)}, before it escalates ${missed}. The escalation goes on after the silence, if the alert still fires.`,
+      `A planned silence begins at ${isoTime(silencedAt)}, before it escalates ${missed}. The escalation goes on after the silence, if the alert still fires. Its own wait then starts from zero.`,
     )
   if (offDutyAt !== undefined)
     sentences.push(

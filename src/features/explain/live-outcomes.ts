@@ -20,7 +20,7 @@ export interface LiveContext extends ExplanationContext {
 }
 
 /** What one row is about. */
-interface Row extends ExplainedTarget, Pick<ExplainedDestination, 'groupKey' | 'dueAt'> {
+interface Row extends ExplainedTarget, Pick<ExplainedDestination, 'groupKey' | 'dueAt' | 'shiftEndsAt'> {
   readonly group: ExplainedGroup
 }
 
@@ -80,10 +80,10 @@ function rowsOf(
     progressOf: Describe,
     path: Partial<Outcome>,
   ): readonly Outcome[] =>
-    destinations.flatMap(({ groupKey, dueAt, targets }) =>
+    destinations.flatMap(({ groupKey, dueAt, shiftEndsAt, targets }) =>
       targets.flatMap((target) => {
         const { receiver, name, index } = target.integration
-        const progress = progressOf({ ...target, groupKey, dueAt, group })
+        const progress = progressOf({ ...target, groupKey, dueAt, shiftEndsAt, group })
         const rota = defined({ rota: pathOfKey(groupKey).rota?.name })
         return progress === undefined ? [] : { receiver, integration: { name, index }, ...rota, ...path, ...progress }
       }),
@@ -109,18 +109,27 @@ function presentProgress(context: LiveContext, row: Row): Progress {
   // An alert that ended before anything was sent has not been kept from anyone by a silence.
   if (suppression !== undefined && (isKnown || !group.hasEnded))
     return { state: 'suppressed', suppression, ...defined({ notifiedAt, sender }), ...next }
-  // A digest or an attempt does not come if the alert is suppressed by then, or if its member has handed over.
-  if (progress.next?.at !== undefined) {
-    const { next: planned, ...rest } = progress
-    if (state === 'failing' && forecast?.by === 'flush') return { ...rest, ...nextOf('attempt', forecast.at) }
-    const isMissed = state === 'held' && !group.hasEnded && !(forecast && forecast.at <= Date.parse(planned.at ?? ''))
-    return { ...rest, ...(isMissed && { cause: 'not in digest' }), ...next }
-  }
+  if (progress.next?.at !== undefined) return withForecast(progress, row, next)
   if (progress.next !== undefined || progress.cause === 'left out') return progress
   if (group.hasEnded && state === 'waiting') return { state: 'nothing new', ...next }
   if (state === 'waiting' && context.isWaiting && !next) return { ...progress, cause: 'unconfirmed' }
   if (group.hasEnded && isKnown && !sendResolved) return { ...progress, cause: 'no send_resolved' }
   return { ...progress, ...next, ...(isAcknowledged && isKnown && !group.hasEnded && { isAcknowledged }) }
+}
+
+/** A digest or an attempt does not come if the alert is suppressed by then, or if its member has handed over. */
+function withForecast(
+  { next: planned, ...progress }: Progress,
+  row: Row,
+  next: Pick<Outcome, 'next'> | undefined,
+): Progress {
+  const { group, next: forecast, shiftEndsAt = Number.POSITIVE_INFINITY } = row
+  if (progress.state === 'failing' && forecast?.by === 'flush')
+    return { ...progress, ...nextOf('attempt', forecast.at) }
+  const plannedAt = Date.parse(planned?.at ?? '')
+  if (progress.state !== 'held' || group.hasEnded || (forecast && forecast.at <= plannedAt))
+    return { ...progress, ...next }
+  return { ...progress, cause: shiftEndsAt <= plannedAt ? 'handover' : 'not in digest', ...next }
 }
 
 interface Later {

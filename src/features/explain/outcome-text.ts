@@ -49,7 +49,8 @@ const causes: Readonly<Record<NonNullable<Outcome['cause']>, string>> = {
   'rate limit': t`it depends on the rate limit`,
   returned: t`the receiver still sees the alert as firing, from an earlier outage whose resolution was not sent`,
   unconfirmed: t`for the alert to be resent`,
-  'not in digest': t`the digest will leave it out, because by then it is suppressed or answered, or someone else is on call`,
+  'not in digest': t`the digest will leave it out, because it is suppressed or answered by then`,
+  handover: t`the shift ends before the digest, so the next member gets the alert instead`,
 }
 
 /**

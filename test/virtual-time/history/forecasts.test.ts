@@ -62,7 +62,7 @@ describe('a planned silence', () => {
     const server = await start({ escalate })
     await server.plan('AlertA', '12:20', '12:50')
     expect(await server.explain()).toBe(
-      'a: notified at 12:00. Next: notification at 12:50. A planned silence begins at 12:20, before it escalates to b. The escalation goes on after the silence, if the alert still fires.',
+      'a: notified at 12:00. Next: notification at 12:50. A planned silence begins at 12:20, before it escalates to b. The escalation goes on after the silence, if the alert still fires. Its own wait then starts from zero.',
     )
     expect(await server.countdown()).toBe('12:50')
     const { next, onRequest } = await server.badge()
@@ -169,8 +169,7 @@ describe('at a later time', () => {
 describe('a held alert', () => {
   const limited = (per: string) =>
     ['a', 'b'].map((name) => ({ ...webhook(name), rate_limit: { notifications: 1, per } }))
-  const leftOut =
-    'the digest will leave it out, because by then it is suppressed or answered, or someone else is on call'
+  const leftOut = 'the digest will leave it out, because it is suppressed or answered by then'
 
   test.each([
     ['gets its digest', {}, { receivers: limited('1h') }, '. Next: digest at 13:00.'],
@@ -184,7 +183,7 @@ describe('a held alert', () => {
       'whose member hands over is promised nothing',
       { receiver: 'first' },
       { receivers: [rota('first', ['a', 'b']), ...limited('2h')] },
-      `: ${leftOut}. In the rota first, a is on call until 13:00, and then b.`,
+      ': the shift ends before the digest, so the next member gets the alert instead. In the rota first, a is on call until 13:00, and then b.',
     ],
   ])('%s', async (_, route, rest, expected) => {
     const server = await start(route, rest)

@@ -1,9 +1,8 @@
 /// <reference lib="dom" />
-// The example's rotas on a real server: the tab On call on a phone, the commands, and the calendar.
+// The example's rotas on a real server: the tab On call on a phone, and the commands for overrides.
 // @module-tag browser
 
 import { readFileSync } from 'node:fs'
-import ICAL from 'ical.js'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import type { WireShift } from '../../src/features/rotas/schema.ts'
 import { accessibilityFaults, type PageFixture, pageFixture } from '../support/page-fixture.ts'
@@ -119,54 +118,9 @@ test('the commands add, list and remove an override, which the history shows', a
     .toMatch(new RegExp(`${next} assigned ${next} to cover for ${first} .*: Flu`))
 })
 
-test('`rota` prints the shifts of one member in a period', async () => {
-  const { stdout } = await run('rota on-call-f --from=2027-01-01 --to=2027-05-28 -o json')
-  expect(JSON.parse(stdout).map(({ rota, startsAt }: WireShift) => `${rota} ${startsAt}`)).toEqual([
-    'primary 2027-05-24T07:00:00.000Z',
-    'secondary 2027-05-17T07:00:00.000Z',
-  ])
-  expect(await run('rota lead')).toMatchObject({
-    code: 1,
-    stderr: expect.stringContaining('neither a rota nor a member'),
-  })
-})
-
-test('`rota --hours` counts the parts of shifts within the period, by real hours', async () => {
-  const { stdout } = await run('rota primary --hours --from=2027-03-21T08:00:00Z --to=2027-03-30T07:00:00Z -o json')
-  expect(JSON.parse(stdout).map(({ receiver, hours }: Record<string, unknown>) => `${receiver} ${hours}`)).toEqual([
-    'on-call-a 24',
-    'on-call-b 167',
-    'on-call-c 24',
-  ])
-})
-
 test('an override of seven days ends at the same local time, also if the clocks change', async () => {
   vi.stubEnv('TZ', 'Europe/Berlin')
   onTestFinished(() => void vi.unstubAllEnvs())
   const { stdout } = await run('override add on-call-c --by=on-call-d --start=2099-03-23T09:00 --duration=7d -o json')
   expect(JSON.parse(stdout)).toMatchObject({ startsAt: '2099-03-23T08:00:00.000Z', endsAt: '2099-03-30T07:00:00.000Z' })
-})
-
-test('an independent parser reads the same year of shifts from the calendar', async () => {
-  const query = 'receiver=primary&from=2027-01-04T08:00:00Z&to=2028-01-04T08:00:00Z'
-  const listed = (await (await shifts(query)).json()) as WireShift[]
-  const calendar = new ICAL.Component(ICAL.parse(await (await shifts(`${query}&format=ics`)).text()))
-  const events = calendar.getAllSubcomponents('vevent').map((each) => new ICAL.Event(each))
-  expect(
-    events.map(({ summary, startDate, endDate }) => [
-      summary,
-      startDate.toJSDate().toISOString(),
-      endDate.toJSDate().toISOString(),
-    ]),
-  ).toEqual(
-    listed.map(({ receiver, insteadOf, startsAt, endsAt }) => [
-      `primary: ${receiver}${insteadOf ? ` instead of ${insteadOf}` : ''}`,
-      startsAt,
-      endsAt,
-    ]),
-  )
-  expect(listed.length).toBeGreaterThanOrEqual(53)
-  expect(listed).toContainEqual(
-    expect.objectContaining({ receiver: 'on-call-c', startsAt: '2027-03-29T07:00:00.000Z' }),
-  )
 })

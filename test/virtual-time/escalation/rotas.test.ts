@@ -247,6 +247,7 @@ describe('the options of a member apply:', () => {
     ['one window without a handover', 'a', '1h /a'],
     ['two windows with a handover', 'abb', '2h /b'],
     ['one more window with each further handover', 'abcc', '3h /c'],
+    ['any time if every window has a handover', 'abc', undefined],
   ])('rate limits delay an alert by %s', async (_, members, expected) => {
     const limited = [...'abc'].map((name) => ({ ...webhook(name), rate_limit: { notifications: 1, per: '1h' } }))
     const yaml = team({ group_by: ['alertname'] }, { receivers: [rota(members), ...limited] })

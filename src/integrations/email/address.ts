@@ -1,7 +1,7 @@
 // Parses lists of email addresses: the part of RFC 5322 (3.4) that Alertmanager accepts, with UTF-8 as in RFC 6532.
 // Nodemailer's parser accepts any text, so it cannot report a typo.
 
-import { joinLines } from './join-lines.ts'
+import { joinLines } from '../rendering/join-lines.ts'
 import { isDotAtom, matchEnd, type Tokens, tokenize, tokenValue } from './tokenize.ts'
 
 /** An address without its display name, such as `a@example.org` for `A <a@example.org>`. */

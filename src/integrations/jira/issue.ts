@@ -12,6 +12,7 @@ import { joinUrl } from '../http/request-url.ts'
 import { builtInList } from '../rendering/built-in-text.ts'
 import { type FieldRenderer, repairing } from '../rendering/field-renderer.ts'
 import { groupHash } from '../rendering/group-hash.ts'
+import { joinLines } from '../rendering/join-lines.ts'
 import type { Payload } from '../rendering/payload.ts'
 import { renderTree } from '../rendering/render-tree.ts'
 import { fitList } from '../rendering/render-within.ts'
@@ -72,11 +73,12 @@ export interface IssueFields {
 export function issueFields(source: IssueSource): IssueFields {
   const { config, payload, render } = source
   const priority = render.optional('priority', config.priority)
-  const labels = config.labels.map((label) => repairing(payload, () => render.strict('labels', label)))
+  const labels = config.labels.map((label) => repairing(payload, () => asLabel(render.strict('labels', label))))
   const allLabels = [...labels.filter((label) => label !== undefined), groupLabel(payload)].sort(compareUtf8)
   // `fields` may have the real summary.
   const renderSummary = Object.hasOwn(config.fields.json as Fields, 'summary') ? render.text : render.required
-  const summary = truncateRunes(renderSummary('summary', config.summary.template), maxSummaryLength)
+  // Jira refuses an issue whose summary has a line break.
+  const summary = truncateRunes(joinLines(renderSummary('summary', config.summary.template)), maxSummaryLength)
   const rendered = repairing(payload, () => ({ description: issueDescription(source) }))
   const { description } = rendered ?? { description: builtInDescription(source) }
   const fields = {
@@ -127,6 +129,11 @@ function issueDescription({ input, config, payload }: IssueSource): JsonValue | 
 
 function builtInDescription({ config, payload }: IssueSource): JsonValue {
   return isV3(config) ? atlassianDocument(builtInList(payload)) : builtInList({ ...payload, markup: markups.jiraWiki })
+}
+
+/** Jira refuses an issue if a label has a blank. So `Disk full` becomes `Disk_full`. */
+function asLabel(text: string): string {
+  return text.trim().replace(/\s+/g, '_')
 }
 
 /** The label that identifies the group's issue. */

@@ -82,6 +82,25 @@ describe('an issue', () => {
   })
 })
 
+describe.each<[string, Response]>([
+  ['a new issue', { issues: [] }],
+  ['an update', open],
+])('the fields of %s', (_, found) => {
+  test.each<[string, object]>([
+    [
+      String.raw`labels: ["Disk full", " a \t b\n", ok]`,
+      { labels: [expect.stringMatching(/^ALERT\{/), 'Disk_full', 'a_b', 'ok'] },
+    ],
+    [String.raw`summary: "Disk full\r\n  on db-1\n"`, { summary: 'Disk full on db-1' }],
+    ['summary: " Disk  full "', { summary: ' Disk  full ' }],
+    [String.raw`description: "a b\nc"`, { description: 'a b\nc' }],
+    [String.raw`fields: {labels: ["a b"], summary: "a\nb"}`, { labels: ['a b'], summary: 'a\nb' }],
+  ])('with %s', async (more, expected) => {
+    const [, request = ''] = (await send(more, [found])).requests
+    expect(JSON.parse(request.slice(request.indexOf('{'))).fields).toMatchObject(expected)
+  })
+})
+
 test.each<[string, string, Response[], object]>([
   [
     'a refused search',

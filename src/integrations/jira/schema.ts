@@ -26,7 +26,11 @@ const members = {
     { initial: 'auto' },
   ),
   project: member(templateText, 'The project key.'),
-  summary: issueText('summary', 'The summary. Truncated to 255 characters.', '{{ template "jira.default.summary" . }}'),
+  summary: issueText(
+    'summary',
+    'The summary. Line breaks become spaces. Truncated to 255 characters.',
+    '{{ template "jira.default.summary" . }}',
+  ),
   description: issueText(
     'description',
     'The description. Truncated to 32767 characters. For API v3, it must be JSON in the Atlassian Document Format.',
@@ -34,13 +38,16 @@ const members = {
   ),
   labels: member(
     listOrEmpty(templateText),
-    'Issue labels, in addition to the label that identifies the group. Templates.',
+    'Issue labels, in addition to the label that identifies the group. Templates. A label is trimmed, and white space inside it becomes `_`.',
   ),
   priority: member(templateText, 'The priority name.', {
     initial: '{{ template "jira.default.priority" . }}',
   }),
   issue_type: member(templateText, 'The name of the issue type.'),
-  reopen_transition: member(text, 'The name of the transition that reopens a resolved issue.'),
+  reopen_transition: member(
+    text,
+    'The name of the transition that reopens a resolved issue. Omit it if your workflow refuses to edit a closed issue, because the issue is edited first. An alert that returns then gets a new issue.',
+  ),
   resolve_transition: member(text, 'The name of the transition that resolves an issue.'),
   wont_fix_resolution: member(text, 'Issues with this resolution are ignored: a new issue is created instead.'),
   reopen_duration: member(

@@ -10,6 +10,7 @@ import {
   odd,
   partlyResolved,
   plain,
+  replacing,
   resolved,
   several,
   standardCases,
@@ -43,12 +44,20 @@ const failing = [400, 401, 404, 422, 429, 500, 503].flatMap((status): readonly I
   { name: `a new issue answered ${status}`, config: minimal, responses: [nothing, { status, body: 'no' }] },
 ])
 
+const withOneLine = replacing('Jira refuses a line break in the summary', /(?<="summary":"(?:[^"\\]|\\.)*)\\n/g, ' ')
+const withPlainLabel = replacing(
+  'Jira refuses white space in a label',
+  /(?<=,"q\\"uo\\\\te)\\n\{x\}\\t(.*?😀)\s/g,
+  '_{x}_$1',
+)
+
 const cases: readonly IntegrationCase[] = [
-  ...standardCases(minimal),
+  ...standardCases(minimal).map((one) => (one.name === 'odd labels' ? { ...one, ours: withOneLine } : one)),
   {
     name: 'everything',
     config: `{api_url: "http://HOST/rest/api/2/", api_type: auto, project: 'P{{ len .Alerts }}', summary: 's {{ .Status }}', description: 'd {{ .Status }}', labels: ['z', 'a {{ .Status }}', 'B', ''], priority: 'p {{ .Status }}', issue_type: 'i {{ .Status }}', wont_fix_resolution: 'Won''t "Do"', reopen_duration: 90m, ${transitionOptions}, fields: {customfield_1: {value: '{{ .Status }}'}, components: [{name: c}], number: '{{ len .Alerts }}', text: 'yes', nothing: ~, '{{ .Status }}': x, list: [1, '2', a]}}`,
     responses: [done, undefined, transitions],
+    ours: replacing(withPlainLabel.why, '"a firing"', '"a_firing"'),
   },
   {
     name: 'fields that override',
@@ -63,6 +72,10 @@ const cases: readonly IntegrationCase[] = [
       '',
     ),
     steps: [firing(odd)],
+    ours: {
+      why: `${withOneLine.why}, and ${withPlainLabel.why}`,
+      requests: (recorded) => withPlainLabel.requests(withOneLine.requests(recorded)),
+    },
   },
   {
     name: 'a resolved group without an issue',

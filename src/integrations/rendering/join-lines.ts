@@ -1,4 +1,4 @@
-// Makes one line of a header or a list of addresses.
+// Makes one line of a header, a list of addresses, or a title.
 
 /**
  * Joins the trimmed lines of a text with a space. A `define` on three lines, or YAML's `to: >`, adds line breaks that

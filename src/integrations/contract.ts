@@ -49,6 +49,11 @@ interface IntegrationTraits<C, G> {
   readonly sendsRawAlerts?: boolean
   /** Returns the options of an entry that are rendered as HTML, by their keys. Loading a configuration checks them. */
   htmlTemplates?(config: C): Readonly<Record<string, string>>
+  /**
+   * Returns the templates that have a default, but are no plain option, such as a mail's subject. Loading a
+   * configuration renders them like the defaults of the schema.
+   */
+  nestedTemplates?(config: C): Readonly<Record<string, string | undefined>>
   /** Returns the server to which an entry submits its mails. */
   mailServer?(input: MailServerInput<C>): MailServer | undefined
   /** Returns the HTTP client options of an entry, if they are not just its `http_config`. */

@@ -55,6 +55,7 @@ export const email = defineIntegration({
     return inUse ? { ...inherited, headers: mailHeaders(inherited) } : inherited
   },
   htmlTemplates: ({ html }) => ({ html }),
+  nestedTemplates: (config) => ({ 'headers.Subject': mailHeaders(config).get('Subject') }),
   mailServer: (input) => input.config.smarthost && serverWithTokens(input),
   compose: (input) => buildMail(input, createMetadata(input.now)),
   send,

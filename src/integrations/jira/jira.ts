@@ -28,6 +28,7 @@ export const jira = defineIntegration({
       report('api_url', 'this jira integration has no url', 'Add api_url here, or jira_api_url to global.')
     return { ...config, apiUrl }
   },
+  nestedTemplates: ({ summary, description }) => ({ summary: summary.template, description: description.template }),
   compose,
   send,
 })

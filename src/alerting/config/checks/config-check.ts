@@ -2,6 +2,7 @@
 // fail or have no effect later. config-checks.ts lists all checks.
 
 import type { Instant } from '../../../model/time/instant.ts'
+import type { Problem } from '../../../platform/schema/config-error.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import type { DecodedConfig } from '../config.ts'
 
@@ -25,5 +26,11 @@ export interface CheckedConfig extends DecodedConfig {
   readonly isBounded?: boolean
 }
 
-/** Yields a finding for each mistake that the check detects. The caller reports them as errors or as warnings. */
-export type ConfigCheck = (checked: CheckedConfig) => Iterable<Finding> | AsyncIterable<Finding>
+/**
+ * Yields a finding for each mistake that the check detects. The caller reports them as errors or as warnings.
+ * @param reported what the caller has reported so far, including this check's own findings
+ */
+export type ConfigCheck = (
+  checked: CheckedConfig,
+  reported?: readonly Problem[],
+) => Iterable<Finding> | AsyncIterable<Finding>

@@ -5,6 +5,7 @@ import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import { checkAcknowledgeLinks } from './acknowledge-links.ts'
 import { checkCommonValues } from './common-values.ts'
 import type { CheckedConfig, ConfigCheck } from './config-check.ts'
+import { checkDefaultTemplates } from './default-templates.ts'
 import { checkEscalatedHeartbeats, checkEscalations, checkMembersAsSteps } from './escalations.ts'
 import { checkFallbacks } from './fallbacks.ts'
 import { checkFiles, checkSkippedFiles, checkTemplatePatterns } from './files.ts'
@@ -56,7 +57,12 @@ export const checksOfText: readonly ConfigCheck[] = [
 const allChecks: readonly ConfigCheck[] = [...checksOfText, checkFiles, checkTemplatePatterns]
 
 /** The hints that a server logs, too, because their mistakes can hide alerts. */
-const loggedHintChecks: readonly ConfigCheck[] = [checkLabelNames, checkUrlTemplates, checkTimedDiscards]
+const loggedHintChecks: readonly ConfigCheck[] = [
+  checkLabelNames,
+  checkUrlTemplates,
+  checkDefaultTemplates,
+  checkTimedDiscards,
+]
 
 /** The findings of these are guesses, and fail no `--strict`. */
 const hintChecks: readonly ConfigCheck[] = [
@@ -102,7 +108,7 @@ export async function findWarnings(checked: CheckedConfig, checks = allChecks): 
   for (const check of [...checks, ...(checked.hasHints ? hintChecks : loggedHintChecks)]) {
     if (checked.isBounded && checked.isForStart && slowChecks.includes(check)) continue
     const isKept = slowChecks.includes(check) && checked.maxWarnings === undefined
-    for await (const finding of isKept ? await findOnce(check, checked) : check(checked)) {
+    for await (const finding of isKept ? await findOnce(check, checked) : check(checked, warnings)) {
       const key = `${finding.range.start} ${finding.message}`
       if (seen.has(key)) continue
       seen.add(key)

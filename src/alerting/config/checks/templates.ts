@@ -1,34 +1,17 @@
 // Renders the templates of the configuration with sample data. Without this check, a template that fails would become
 // known during an outage.
 
-import type { Struct } from '../../../formats/go/value/value.ts'
-import type { AlertStatus } from '../../../model/alert.ts'
-import type { Instant } from '../../../model/time/instant.ts'
 import { nextIteration } from '../../../platform/event-loop/next-iteration.ts'
 import type { DecodeContext } from '../../../platform/schema/decode-context.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import type { Range, ScalarNode } from '../../../platform/schema/yaml/yaml-node.ts'
 import { Budget } from '../../../platform/template/budget.ts'
-import { templateDataFromJson } from '../../../platform/template/data-from-json.ts'
-import { sampleData } from '../../../platform/template/sample-data.ts'
-import { harmlessReason, TemplateError } from '../../../platform/template/template-error.ts'
+import { harmlessReason, type TemplateError } from '../../../platform/template/template-error.ts'
 import type { ConfigFile } from '../schema/config-schema.ts'
 import { faultyName, templateHint } from '../template-hints.ts'
 import type { CheckedConfig } from './config-check.ts'
 import { checkHtmlOptions } from './html-options.ts'
-
-/**
- * Matches errors that the sample data may have caused, and not the template. For example, humanizeDuration fails for an
- * annotation that the sample does not have. Errors of `index` and `slice`, such as an index out of range, count as
- * mistakes in the template.
- */
-const dependsOnData = /error calling (?!index|slice)/
-
-/** The template data of an invented group, and the status of this group. */
-interface Sample {
-  readonly status: AlertStatus
-  readonly data: Struct
-}
+import { firstFailure, type Sample, samplesAt } from './template-samples.ts'
 
 export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Finding> {
   const { context, decoded, config, now } = checked
@@ -113,32 +96,6 @@ export function* checkMissingDots({ context, config, now }: CheckedConfig): Gene
       hint: `Write {{ template ${/template\s+("[^"]*")\s*-?\}\}/.exec(node.text)?.[1]} . }}.`,
     }
   }
-}
-
-function samplesAt(now: Instant): readonly Sample[] {
-  return (['firing', 'resolved'] as const).map((status) => ({
-    status,
-    data: templateDataFromJson(sampleData(now, status)),
-  }))
-}
-
-/**
- * Returns the status of the first sample with which a template fails, and the error. Ignores errors that the sample may
- * have caused.
- */
-function firstFailure(
-  samples: readonly Sample[],
-  render: (sample: Sample) => unknown,
-): { readonly status: AlertStatus; readonly error: TemplateError } | undefined {
-  for (const sample of samples) {
-    try {
-      render(sample)
-    } catch (error) {
-      if (!(error instanceof TemplateError)) throw error
-      if (!dependsOnData.test(error.message)) return { status: sample.status, error }
-    }
-  }
-  return undefined
 }
 
 /** Returns the options of the integration in which a template stands. */

@@ -46,6 +46,12 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     right: 'const dueAt = since + fallback.after',
     wrong: 'const dueAt = since + fallback.after / 2',
   },
+  'a digest is due after its receiver has gone off duty': {
+    seed: 143,
+    file: 'alerting/delivery/digests/admission.ts',
+    right: 'window.lastMinuteOnDuty(held.dueAt)',
+    wrong: 'undefined',
+  },
   'a digest ignores silences': {
     seed: 19,
     file: 'alerting/delivery/digests/held-alert.ts',

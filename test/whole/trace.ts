@@ -183,6 +183,11 @@ export function splitAddress(address: string): { readonly endpoint: string; read
   return { endpoint: address.replace(/-\w\//, '/'), person: /-(\w)\//.exec(address)?.[1] }
 }
 
+/** Whether an event may change who is on call, or when a route is muted. */
+export function isChangeOfDuty(event: TraceEvent): boolean {
+  return event.type === 'reloaded' || (event.type === 'accepted' && event.kind === 'override')
+}
+
 export function isAccepted({ answer }: Message): boolean {
   return answer === 200 || answer === 'slow'
 }

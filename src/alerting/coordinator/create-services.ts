@@ -11,6 +11,7 @@ import { DeliveryChain, type DeliveryChainOptions } from '../delivery/delivery-c
 import { Escalator, type EscalatorOptions } from '../escalation/escalator.ts'
 import { stepsOf } from '../escalation/steps.ts'
 import { withDeliveryHints } from '../flush/delivery-hints.ts'
+import { lastMinuteOnDuty } from '../flush/end-of-duty.ts'
 import type { FlushContext, SharedServices } from '../flush/flush-context.ts'
 import { flushStep } from '../flush/flush-phases.ts'
 import { Handovers } from '../flush/handovers.ts'
@@ -110,6 +111,8 @@ function createCurrentState(options: ServiceOptions, { services, context, curren
     recheck: (copies, scopeOf) => recheckAlerts(copies, scopeOf, context()),
     withDeliveryHints: (notification) => withDeliveryHints(notification, context()),
     groupOf: (notification) => alertsInGroupOf(notification, current().dispatcher),
+    lastMinuteOnDuty: (notification, dueAt) =>
+      lastMinuteOnDuty(notification, dueAt, { timeIntervals: current().config.timeIntervals, rotas: services().rotas }),
     awaitsResend: ({ labels }) => {
       const alert = alerts.get(labels.fingerprint)
       const now = clock.now()

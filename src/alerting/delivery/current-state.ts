@@ -4,6 +4,7 @@
 
 import type { Alert } from '../../model/alert.ts'
 import type { Notification } from '../../model/notification.ts'
+import type { Instant } from '../../model/time/instant.ts'
 
 /** An alert as a flush would find it now. */
 export interface RecheckedAlert {
@@ -52,6 +53,12 @@ export interface CurrentState {
   withDeliveryHints(notification: Notification): Notification
   /** Returns the alerts of the notification's group, or no alerts if the group no longer exists. */
   groupOf(notification: Notification): Iterable<Alert>
+  /**
+   * If the notification's route is muted at `dueAt`, or its rota member is off call then, returns the time a minute
+   * before that duty ends: 16:59 for office hours until 17:00. Of several active times, the last one counts. Undefined
+   * if the receiver is on duty at `dueAt`, or if that minute has begun.
+   */
+  lastMinuteOnDuty(notification: Notification, dueAt: Instant): Instant | undefined
   /** Whether an alert causes no notification for now, because resends are still to come after a downtime. */
   awaitsResend(alert: Pick<Alert, 'labels'>): boolean
   /** Whether a notice is no longer true, such as "this silence ends soon" after the silence was extended. */

@@ -97,7 +97,7 @@ export class DeliveryChain {
     this.fallbacks = new Fallbacks({ ...sources, queue, statuses })
     this.rotaDelivery = new RotaDelivery({ bus, notificationLog, rotas, fallbacks: this.fallbacks })
     this.#openDigests = new OpenDigests(sources)
-    this.rateLimits = new RateLimits({ bus, clock, notificationLog, queue, statuses, records, dueAtOf })
+    this.rateLimits = new RateLimits({ bus, clock, currentState, notificationLog, queue, statuses, records, dueAtOf })
     this.#outbox = new Outbox({
       ...sources,
       queue,

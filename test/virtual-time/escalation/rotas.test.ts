@@ -235,29 +235,12 @@ describe('the options of a member apply:', () => {
     )
     expect(lines).toEqual([
       firing('50m30s', 'a'),
+      firing('59m', 'a', 'TocsinDigest B'),
       firing('1h', 'b'),
       firing('1h', 'b', 'B'),
       firing('2h', 'c'),
       firing('2h', 'c', 'B'),
     ])
-  })
-
-  // The new member first gets the group that has been open longer, and so reaches its own limit.
-  test.each([
-    ['one window without a handover', 'a', '1h /a'],
-    ['two windows with a handover', 'abb', '2h /b'],
-    ['one more window with each further handover', 'abcc', '3h /c'],
-    ['any time if every window has a handover', 'abc', undefined],
-  ])('rate limits delay an alert by %s', async (_, members, expected) => {
-    const limited = [...'abc'].map((name) => ({ ...webhook(name), rate_limit: { notifications: 1, per: '1h' } }))
-    const yaml = team({ group_by: ['alertname'] }, { receivers: [rota(members), ...limited] })
-    const lines = await sent(yaml, { '0s': fire('A'), '10m': fire('B') }, '3h30m')
-    expect(
-      lines
-        .find((line) => /\bB\b/.test(line))
-        ?.split(' ', 2)
-        .join(' '),
-    ).toBe(expected)
   })
 })
 

@@ -174,13 +174,25 @@ describe('a held alert', () => {
   test.each([
     ['gets its digest', {}, { receivers: limited('1h') }, '. Next: digest at 13:00.'],
     [
-      'whose route is muted at that minute is sent afterwards',
+      'whose route is muted at that minute gets it before',
       { mute_time_intervals: ['quiet'] },
       { receivers: limited('1h'), ...muting('12:50', '13:20') },
+      '. Next: digest at 12:49.',
+    ],
+    [
+      'whose route is muted a minute later is sent afterwards',
+      { mute_time_intervals: ['quiet'] },
+      { receivers: limited('1h'), ...muting('12:02', '13:20') },
       `: ${leftOut}. Next: notification at 13:21.`,
     ],
     [
-      'whose member hands over is promised nothing',
+      'whose member hands over gets it before',
+      { receiver: 'first' },
+      { receivers: [rota('first', ['a', 'b', 'b']), ...limited('2h')] },
+      '. Next: digest at 12:59. In the rota first, a is on call until 13:00, and then b.',
+    ],
+    [
+      'whose member hands over and returns is promised nothing',
       { receiver: 'first' },
       { receivers: [rota('first', ['a', 'b']), ...limited('2h')] },
       ': the shift ends before the digest, so the next member gets the alert instead. In the rota first, a is on call until 13:00, and then b.',
@@ -188,7 +200,7 @@ describe('a held alert', () => {
   ])('%s', async (_, route, rest, expected) => {
     const server = await start(route, rest)
     await server.fire('AlertB')
-    await server.until('12:10')
+    await server.until('12:01:30')
     expect((await server.explain('AlertB')).split('held for a digest at 12:01')[1]).toBe(expected)
   })
 
@@ -204,12 +216,15 @@ describe('a held alert', () => {
   })
 })
 
-test('an alert that is going to be held for a digest in a long mute time is announced for its end', async () => {
+test.each([
+  ['12:50', 'digest at 12:49'],
+  ['12:02', 'notification at 20:00:30'],
+])('an alert that is going to be held until a mute time from %s is announced as a %s', async (from, next) => {
   const receivers = [{ ...webhook('a'), rate_limit: { notifications: 1, per: '1h' } }]
   const route = { group_wait: '30s', group_interval: '1m', mute_time_intervals: ['quiet'] }
-  const server = await start(route, { receivers, ...muting('12:50', '20:00') })
+  const server = await start(route, { receivers, ...muting(from, '20:00') })
   await server.fire('AlertB')
-  expect(await server.explain('AlertB')).toContain('Next: notification at 20:00:30.')
+  expect(await server.explain('AlertB')).toContain(`Next: ${next}.`)
 })
 
 test("a refused alert is not promised an attempt during its route's mute time", async () => {

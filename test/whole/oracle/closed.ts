@@ -30,7 +30,11 @@ export function* whatWasOpenedIsClosed(evidence: Evidence): Generator<string> {
         key === message.key && !isFiring && evidence.isEverOffCall(message, message.at, at)
       const inTime = later.filter(({ at }) => at <= (deadline?.at ?? 0))
       if (deadline === undefined || inTime.some(isEnd)) continue
-      if (!evidence.allow(inTime.some(closesFormer) ? "a former member's incident" : deadline.allowance))
+      const returned = waitsForReturnedAlert(evidence, message, deadline.at)
+      const lastEnd = returned && deadlineFor(evidence, message, groupOf([alert]))
+      const comesWithLastEnd = !lastEnd || later.some((each) => each.at <= lastEnd.at && isEnd(each))
+      if (returned && comesWithLastEnd) evidence.allow('back before it is due at a step')
+      else if (!evidence.allow(inTime.some(closesFormer) ? "a former member's incident" : deadline.allowance))
         yield `the end of ${alert} has not followed ${evidence.describe(message)} by ${evidence.time(deadline.at)}`
     }
     if (!message.isFiring || (message.key === '' && !message.isDigest)) continue
@@ -81,6 +85,24 @@ function awaitsLastEnd(evidence: Evidence, message: Message, deadline: number): 
     evidence.isEverOffCall(message, at, deadline) ||
     (message.isFallback && (views.some(standsInForFormer) || changesRotas(views))) ||
     (isStep && views.some(mayRest))
+  )
+}
+
+/**
+ * Whether another alert of a step's message has returned after an attempt with its resolution has failed. The step
+ * still has that alert as firing, so a message with the other resolutions would page it before the alert is due there.
+ */
+function waitsForReturnedAlert(evidence: Evidence, message: Message, deadline: number): boolean {
+  const { at, key, endpoint, member, escalatedFrom } = message
+  const hasReturned = (failed: Message) =>
+    evidence
+      .viewsDuring(member, failed.at, deadline)
+      .some(({ firing }) => failed.resolved.some((each) => firing.has(each)))
+  return (
+    escalatedFrom !== undefined &&
+    evidence.troubled.some(
+      (each) => each.endpoint === endpoint && each.key === key && each.at > at && hasReturned(each),
+    )
   )
 }
 

@@ -1,12 +1,12 @@
 // The times and numbers of the configuration hold, on a single server up to its first stop or reload: a repeat comes, a
 // rate limit is kept, and a digest, a fallback and a retry wait as long as they have to.
 
-import { maxHeadStart, maxPause } from '../../../src/model/longest-waits.ts'
+import { digestLead, maxHeadStart, maxPause } from '../../../src/model/longest-waits.ts'
 import { teams } from '../scenario.ts'
-import { isAccepted, type Message } from '../trace.ts'
+import { isAccepted, isChangeOfDuty, type Message } from '../trace.ts'
 import { chainOf, endpointsOf, receiverOf, routesOf } from './answers.ts'
 import { type Evidence, names } from './evidence.ts'
-import { isSuppressedOn } from './knowledge.ts'
+import { isMuted, isSuppressedOn, type View } from './knowledge.ts'
 
 export function* configuredTimes(evidence: Evidence): Generator<string> {
   const messages = evidence.trace.messages.filter(({ at }) => at < evidence.undisturbedUntil)
@@ -144,7 +144,28 @@ function earlyDigest(evidence: Evidence, message: Message): string | undefined {
   const limit = chainOf(setup, receiverOf(endpoint))[0]?.limit
   const isTroubled = evidence.troubled.some((each) => each.endpoint === endpoint && each.at < at)
   if (!isDigest || !isFiring || isFallback || isTroubled || !limit || setup.escalate || startDelay) return undefined
-  return at % (limit.per * 1000) === 0 ? undefined : 'is not sent at the end of a window'
+  const windowEnd = Math.ceil(at / (limit.per * 1000)) * limit.per * 1000
+  return at === windowEnd || precedesEndOfDuty(evidence, message, windowEnd)
+    ? undefined
+    : 'is not sent at the end of a window'
+}
+
+/** Whether a message comes a minute before a mute time or a handover, and the receiver is off duty at `windowEnd`. */
+function precedesEndOfDuty(evidence: Evidence, { at, endpoint }: Message, windowEnd: number): boolean {
+  const { setup } = evidence.trace.scenario
+  // A later override or reload may change the duty for which the digest was planned.
+  if (evidence.trace.events.some((event) => isChangeOfDuty(event) && at <= event.at && event.at <= windowEnd))
+    return true
+  const viewAt = (time: number) => evidence.viewsDuring(0, time, time).at(-1)
+  const isUsed = ({ receiver }: { receiver: string }) =>
+    chainOf(setup, receiver).some(({ name }) => name === receiverOf(endpoint))
+  return [{ receiver: setup.receivers[0]?.name ?? '' }, ...(setup.routes ?? [])].filter(isUsed).some((route) => {
+    const person = viewAt(at)?.onCall.get(route.receiver)
+    const isOnDuty = (view: View | undefined) =>
+      view !== undefined && !isMuted(view, route) && view.onCall.get(route.receiver) === person
+    const end = at + digestLead
+    return isOnDuty(viewAt(end - 1)) && !isOnDuty(viewAt(end)) && !isOnDuty(viewAt(windowEnd))
+  })
 }
 
 function earlyFallback(evidence: Evidence, { at, isFallback, isFiring, endpoint }: Message): string | undefined {

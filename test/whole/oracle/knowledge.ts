@@ -48,9 +48,10 @@ export interface View {
 
 /**
  * `sinceDips` is `since` if short gaps do not count. `order` also orders the facts of one millisecond. `confirmedAt` is
- * when the alert was last posted while it was unconfirmed, or began while posts were rejected.
+ * when the alert was last posted while it was unconfirmed, or began while posts were rejected. `endedAt` is when its
+ * resolution first arrived, or 0.
  */
-type KnownFact = Fact & Readonly<Record<'at' | 'order' | 'since' | 'sinceDips' | 'confirmedAt', number>>
+type KnownFact = Fact & Readonly<Record<'at' | 'order' | 'since' | 'sinceDips' | 'confirmedAt' | 'endedAt', number>>
 
 interface MemberState {
   facts: Map<string, KnownFact>
@@ -294,11 +295,19 @@ function learn(
   // No flush reports an end during the start delay, and a client that posts it again moves it.
   const isMovedEnd = fact.until <= fact.at && fact.at < activeFrom
   const sinceDips =
-    known !== undefined && (isMovedEnd || (extended.get(known) ?? known.until) + longestDip >= fact.at)
+    known !== undefined &&
+    (isMovedEnd || Math.max(extended.get(known) ?? known.until, known.endedAt) + longestDip >= fact.at)
       ? known.sinceDips
       : fact.at
   const waitsForCause = since === fact.at && fact.at <= Math.max((known && extended.get(known)) ?? 0, rejectingUntil)
-  facts.set(key, { ...fact, since, sinceDips, confirmedAt: waitsForCause ? fact.at : (known?.confirmedAt ?? 0) })
+  const endedAt = fact.until <= fact.at ? known?.endedAt || fact.at : 0
+  facts.set(key, {
+    ...fact,
+    since,
+    sinceDips,
+    endedAt,
+    confirmedAt: waitsForCause ? fact.at : (known?.confirmedAt ?? 0),
+  })
 }
 
 /** Of two facts about the same thing, the later one wins. */

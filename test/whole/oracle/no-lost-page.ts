@@ -1,10 +1,12 @@
 // An alert that fires, is routed to an integration and is not suppressed is named in a message that this integration or
 // its fallback has accepted, within the bound that the configuration implies. Otherwise it is a dead letter.
 
+import { digestLead } from '../../../src/model/longest-waits.ts'
 import { originalName, type Setup } from '../scenario.ts'
-import type { Message, Trace } from '../trace.ts'
+import type { Message } from '../trace.ts'
 import { type AllowanceName, type Delays, neededFor, sumOf } from './allowances.ts'
 import { areGrouped, chainOf, endpointsOf, integrationOf, receiverOf, routesOf } from './answers.ts'
+import { whyDigestMayDrop } from './dropped-by-digest.ts'
 import { allowancesFor, type Debt } from './earlier-outages.ts'
 import { accepts, type Evidence, names } from './evidence.ts'
 import { during, isSuppressed, mayBeSuppressedOn, type Stretch, stretches, type View } from './knowledge.ts'
@@ -26,6 +28,7 @@ export function* noLostPage(evidence: Evidence): Generator<string> {
           if (!setups.some((setup) => routeOf(setup, debt))) continue
           const persons = new Set(views.map(({ onCall }) => onCall.get(receiverOf(endpoint))))
           for (const person of persons) yield* namedInTime(evidence, { ...debt, person })
+          yield* namedWithinWindow(evidence, debt)
           yield* namedOrDeadLetter(evidence, debt)
         }
       }
@@ -82,6 +85,10 @@ function* namedInTime(evidence: Evidence, debt: RoutedDebt): Generator<string> {
       )
         continue
       if (evidence.allow(isAcknowledgedAtHandover(evidence, debt, stretch, deadline))) continue
+      // During a rolling reload, a member with a new inhibition takes the alert out of the digest that all share.
+      const drops = (view: View) => view.isUp && view.isRolling && isSuppressed(view, alert, receiverOf(endpoint))
+      const isDropped = chain.some(({ limit }) => limit) && evidence.allDuring(from, deadline).some(drops)
+      if (isDropped && evidence.allow('suppressed when its digest is due')) continue
       yield `${alert} fires from ${evidence.time(from)}, and ${endpoint} has not learnt it by ${evidence.time(deadline)}`
     }
   }
@@ -126,17 +133,41 @@ function isAcknowledgedAtHandover(
     : undefined
 }
 
+/**
+ * A rate limit holds an alert for one window and a minute at most. Unlike in `namedInTime`, neither a handover nor a
+ * mute time ends that deadline, and any member of a rota may get the alert.
+ */
+function* namedWithinWindow(evidence: Evidence, debt: RoutedDebt): Generator<string> {
+  const { views, alert, endpoint } = debt
+  for (const stretch of stretches(views, (view) => view.firing.has(alert) && passes(view, debt))) {
+    const { from, to, setup } = stretch
+    const route = routeOf(setup, debt)
+    const limit = chainOf(setup, receiverOf(endpoint))[0]?.limit
+    const heldBy = from + evidence.flushTime(setup)
+    if (!route || !limit || heldBy >= to) continue
+    const deadline = heldBy + limit.per * 1000 + digestLead + evidence.lag
+    if (deadline >= evidence.trace.end || isDeadLetter(evidence, debt)) continue
+    const inTime = ({ at }: Message) => (at <= deadline ? [] : undefined)
+    const found = leastAllowance(evidence, debt, from, (message) => names(message, alert), inTime)
+    if (!evidence.allow(found ?? whyDigestMayDrop(evidence, { ...debt, route }, stretch, deadline)))
+      yield `${alert} fires from ${evidence.time(from)}, and no one at ${endpoint} has it by ${evidence.time(deadline)}`
+  }
+}
+
+function isDeadLetter(evidence: Evidence, { alert, endpoint }: RoutedDebt): boolean {
+  const chain = chainEndpoints(evidence, endpoint)
+  return evidence.trace.deadLetters.some((letter) => chain.includes(letter.endpoint) && letter.alerts.includes(alert))
+}
+
 /** An alert that a flush has certainly found firing is named at some time, or is a dead letter at the end. */
 function* namedOrDeadLetter(evidence: Evidence, debt: RoutedDebt): Generator<string> {
   const { views, alert, endpoint } = debt
-  const { deadLetters, end } = evidence.trace
+  const { end } = evidence.trace
   for (const stretch of stretches(views, (view) => view.firing.has(alert) && passes(view, debt))) {
     const { from, to, setup } = stretch
     if (from + evidence.flushTime(setup) + 2000 >= to) continue
     const found = leastAllowance(evidence, debt, from, (message) => names(message, alert))
-    const isKept = (letter: Trace['deadLetters'][number]) =>
-      chainEndpoints(evidence, endpoint).includes(letter.endpoint) && letter.alerts.includes(alert)
-    if (found?.length === 0 || deadLetters.some(isKept) || evidence.allow(found)) continue
+    if (found?.length === 0 || isDeadLetter(evidence, debt) || evidence.allow(found)) continue
     // An alert becomes a dead letter when it resolves. A heartbeat may still be missing at the end, and be suppressed.
     const isUndecided =
       during(views, from, end).every(({ mayFire }) => mayFire.has(alert)) && !passes(views.at(-1) as View, debt)

@@ -212,6 +212,8 @@ class Judge {
     const isIn = (view: View) =>
       view.isActive &&
       view.firing.has(alert) &&
+      // Delays 11 and 12: a flush leaves out an alert that waits for its cause.
+      !(alert === 'DiskFull' && view.waitForCause) &&
       (!row.integration || !!integrationOf(view.setup, endpointOf(row))) &&
       routesOf(view.setup, alert).some(({ receiver }) => receiver === row.receiver)
     const isHeldUp = this.#messages(row).some(

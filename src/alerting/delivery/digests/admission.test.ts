@@ -25,6 +25,7 @@ const waiting: DeliveryStatus = {
   digestKey: '',
   earlier: undefined,
 }
+const offDutyAt4 = { lastMinuteOnDuty: () => 3 * minute, statuses: () => [{ state: 'none' } as const] }
 const acknowledgementEnded = (at: number) =>
   ({ ...stepIn(10), renotify: { at, reason: 'acknowledgement ended' } }) as const
 
@@ -62,6 +63,15 @@ const cases: readonly [string, Partial<NotificationUpdate>, Partial<Notification
       { isFull: false, statuses: () => [waiting] },
       heldUntil(60),
     ],
+    ['a page whose receiver goes off duty first', {}, {}, offDutyAt4, heldUntil(3)],
+    [
+      'a repeat whose receiver goes off duty first',
+      repeat,
+      {},
+      { ...offDutyAt4, statuses: () => [named] },
+      heldUntil(60),
+    ],
+    ['a page whose step is due between the early and the usual digest', {}, stepIn(2), offDutyAt4, counted],
     ['a resolution of what a step has', closing, atStep, { isFull: false }, counted],
   ]
 
@@ -72,7 +82,7 @@ test.each(cases)("the rate limit's decision about %s", (_, update, notification,
     hasIncident: false,
     lastNotified: undefined,
   } as const
-  const full = { per: hour, isFull: true, isCounted: false, statuses: () => [named] }
+  const full = { per: hour, isFull: true, isCounted: false, statuses: () => [named], lastMinuteOnDuty: () => undefined }
   expect(
     admissionOf({ ...page, ...update }, notificationWith({ now, ...notification }), { ...full, ...window }),
   ).toEqual(expected)

@@ -1,5 +1,6 @@
 // Decides whether a rate limit lets a notification pass, or holds it for a digest. The functions are pure.
 
+import { isResolvedAt } from '../../../model/alert.ts'
 import type { Notification, NotificationReason } from '../../../model/notification.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
 import type { NotificationUpdate } from '../deduplication/notification-update.ts'
@@ -24,7 +25,10 @@ export interface WindowFacts {
   readonly isFull: boolean
   /** Whether an earlier attempt of the same notification, by any instance, has already been counted in this window. */
   readonly isCounted: boolean
+  /** In the order of the update's alerts. */
   readonly statuses: () => readonly DeliveryStatus[]
+  /** See `CurrentState.lastMinuteOnDuty`. */
+  readonly lastMinuteOnDuty: (dueAt: Instant) => Instant | undefined
 }
 
 /** Notifications with these reasons have no new firing alert. */
@@ -45,7 +49,17 @@ export function admissionOf(update: Update, notification: Limited, window: Windo
   // never got it, so the resolution is not sent either: it goes into the digest, which drops it.
   if (path.step && isResolution && !window.statuses().some(firingMessage)) return held
   if (window.isCounted) return { kind: 'free' }
-  return window.isFull && !isUrgent(update, notification, held.dueAt, window) ? held : { kind: 'counted' }
+  if (!window.isFull || isUrgent(update, notification, held.dueAt, window)) return { kind: 'counted' }
+  // `DiskFull` is held at 16:10, and its route is muted from 17:00. The digest of 17:00 would drop it, so it goes into
+  // one at 16:59. `isUrgent` is asked about 17:00, or it would hold a page that passes because a step is due then.
+  const earlier = window.lastMinuteOnDuty(held.dueAt)
+  return earlier !== undefined && hasUnsentAlert(update, notification, window) ? { ...held, dueAt: earlier } : held
+}
+
+/** Whether the integration lacks one of the firing alerts. Reminders and resolutions are worth no extra digest. */
+function hasUnsentAlert({ alerts }: Update, { now }: Limited, window: WindowFacts): boolean {
+  const earlier = window.statuses().map(firingMessage)
+  return alerts.some((alert, index) => !isResolvedAt(alert, now) && earlier[index] === undefined)
 }
 
 /**

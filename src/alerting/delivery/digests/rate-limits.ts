@@ -23,7 +23,7 @@ import { admissionOf, windowEnd } from './admission.ts'
 import { afterSending } from './withdrawal.ts'
 
 export interface RateLimitsOptions
-  extends Pick<DeliverySources, 'clock' | 'bus' | 'records' | 'notificationLog'>,
+  extends Pick<DeliverySources, 'clock' | 'bus' | 'records' | 'notificationLog' | 'currentState'>,
     Pick<DeliveryStatusesOptions, 'dueAtOf'> {
   readonly statuses: DeliveryStatuses
   readonly queue: QueuedNotices
@@ -145,6 +145,7 @@ export class RateLimits {
       isFull: (this.#windows.get(name)?.count ?? 0) >= limit.notifications,
       isCounted: this.#counted.get(key) !== undefined,
       statuses: () => update.alerts.map(({ labels }) => labels).map(this.#options.statuses.of(groupKey, integration)),
+      lastMinuteOnDuty: (dueAt) => this.#options.currentState.lastMinuteOnDuty(notification, dueAt),
     })
     if (admission.kind === 'free') return undefined
     const digest = admission.kind === 'held' ? this.#unsentDigest(integration, admission.dueAt) : undefined

@@ -3,6 +3,7 @@ import { notificationWith, sampleAlert } from '../../../../test/support/delivery
 import { digestOf } from '../../../../test/support/delivery-bench.ts'
 import {
   type Answer,
+  currentStateOf,
   db1,
   db1Resolved,
   db2,
@@ -554,7 +555,7 @@ test('a group does not count as notified until its digest is on disk', async () 
     sendsResolved: () => true,
     isBeingSent: () => false,
   })
-  const limits = new RateLimits({ ...parts, statuses })
+  const limits = new RateLimits({ ...parts, statuses, currentState: currentStateOf([]) })
   limits.configure([{ name: 'team', rateLimit: { notifications: 0, per: hour } }])
   deliveries.replaceIntegrations(new Map([['team', [integration]]]))
   const flush = async () => [await deliveries.notify(notification(['1'], clock.now()), group), notificationLog.size]

@@ -31,9 +31,6 @@ export const connectionRatePause: Duration = 2 * minute
 /** Between two attempts, before the jitter of up to a half. */
 export const maxBackoff: Duration = minute
 
-/** How long before its receiver goes off duty a digest is due: enough for some retries, or the turns of a cluster. */
-export const digestLead: Duration = minute
-
 /** Before a refused digest or notice is tried again. */
 export const retryInterval: Duration = 5 * minute
 

@@ -2,11 +2,13 @@
 // while the route is not muted and, in a rota, while it is on call. A digest drops the alerts for which it is not.
 
 import { fallbackFor } from '../../model/delivery-path.ts'
-import { digestLead } from '../../model/longest-waits.ts'
 import type { Notification } from '../../model/notification.ts'
-import type { Instant } from '../../model/time/instant.ts'
+import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import { boundaries, intervalsOf, isActiveAt, type TimeIntervals } from '../pipeline/time-intervals.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
+
+/** How long before the end of a duty its digest is due: enough for some retries, or for the turns of a cluster. */
+const digestLead: Duration = minute
 
 interface Sources {
   readonly timeIntervals: TimeIntervals

@@ -1,11 +1,11 @@
 // The times and numbers of the configuration hold, on a single server up to its first stop or reload: a repeat comes, a
 // rate limit is kept, and a digest, a fallback and a retry wait as long as they have to.
 
-import { digestLead, maxHeadStart, maxPause } from '../../../src/model/longest-waits.ts'
+import { maxHeadStart, maxPause } from '../../../src/model/longest-waits.ts'
 import { teams } from '../scenario.ts'
 import { isAccepted, isChangeOfDuty, type Message } from '../trace.ts'
 import { chainOf, endpointsOf, receiverOf, routesOf } from './answers.ts'
-import { type Evidence, names } from './evidence.ts'
+import { digestLead, type Evidence, names } from './evidence.ts'
 import { isMuted, isSuppressedOn, type View } from './knowledge.ts'
 
 export function* configuredTimes(evidence: Evidence): Generator<string> {

@@ -1,11 +1,10 @@
 // When may an alert that a rate limit holds reach no one within one window and a minute? Exception 18 has the cases.
 
-import { digestLead } from '../../../src/model/longest-waits.ts'
 import type { Route } from '../scenario.ts'
 import { isChangeOfDuty, type TraceEvent } from '../trace.ts'
 import type { AllowanceName } from './allowances.ts'
 import { type Debt, decidesAlone } from './earlier-outages.ts'
-import type { Evidence } from './evidence.ts'
+import { digestLead, type Evidence } from './evidence.ts'
 import { isMuted, mayBeSuppressedOn, mayBeUnconfirmed, type Stretch, type View } from './knowledge.ts'
 
 type HeldDebt = Debt & { readonly route: Omit<Route, 'team'> }

@@ -18,6 +18,9 @@ import { during, type View, viewsOf } from './knowledge.ts'
 /** The longest pause between two attempts, with its jitter. */
 export const longestBackoff = 1.5 * maxBackoff
 
+/** How long before its receiver goes off duty a digest is due, by the manual. */
+export const digestLead = 60_000
+
 /** An attempt that hangs is given up when it has become slow, at the earliest. */
 const longestAttempt = 1.5 * slowAfter
 

@@ -1,14 +1,13 @@
 // An alert that fires, is routed to an integration and is not suppressed is named in a message that this integration or
 // its fallback has accepted, within the bound that the configuration implies. Otherwise it is a dead letter.
 
-import { digestLead } from '../../../src/model/longest-waits.ts'
 import { originalName, type Setup } from '../scenario.ts'
 import type { Message } from '../trace.ts'
 import { type AllowanceName, type Delays, neededFor, sumOf } from './allowances.ts'
 import { areGrouped, chainOf, endpointsOf, integrationOf, receiverOf, routesOf } from './answers.ts'
 import { whyDigestMayDrop } from './dropped-by-digest.ts'
 import { allowancesFor, type Debt } from './earlier-outages.ts'
-import { accepts, type Evidence, names } from './evidence.ts'
+import { accepts, digestLead, type Evidence, names } from './evidence.ts'
 import { during, isSuppressed, mayBeSuppressedOn, type Stretch, stretches, type View } from './knowledge.ts'
 
 interface RoutedDebt extends Debt {

@@ -86,7 +86,10 @@ function findFalsehood(message: Message, views: readonly View[], evidence: Evide
   return undefined
 }
 
-/** An unconfirmed alert causes no message, unless posts are being rejected or a person asks for one. */
+/**
+ * An unconfirmed alert causes no message, unless posts are being rejected, a person asks for one, or its digest is
+ * being retried.
+ */
 function isOnlyUnconfirmed(message: Message, views: readonly View[], evidence: Evidence): boolean {
   const { at, firing, resolved, isCut, isFiring } = message
   return (
@@ -98,6 +101,7 @@ function isOnlyUnconfirmed(message: Message, views: readonly View[], evidence: E
     views.every((view) => !firing.some((alert) => view.firing.has(alert))) &&
     !evidence.hasEvent(['refused'], at - 2 * retryInterval, at) &&
     !evidence.hasEvent(['escalated'], 0, at) &&
+    !(message.isDigest && evidence.isRetry(message)) &&
     !evidence.isResent(message)
   )
 }

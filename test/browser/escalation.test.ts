@@ -267,7 +267,14 @@ test('a silence that is planned before the next step takes its time from the ope
   await using browser = await openBrowser()
   const config = {
     global: { smtp_smarthost: smtp.smarthost, smtp_from: 'tocsin@example.org', smtp_require_tls: false },
-    route: { receiver: 'day', group_wait: '1s', group_interval: '1h', escalate: [{ after: '45m', receiver: 'lead' }] },
+    route: {
+      receiver: 'day',
+      group_by: ['alertname'],
+      group_wait: '1s',
+      group_interval: '1h',
+      escalate: [{ after: '45m', receiver: 'lead' }],
+    },
+    inhibit_rules: [{ source_matchers: ['alertname="HostDown"'], target_matchers: ['alertname="DiskFull"'] }],
     receivers: ['day', 'lead'].map((name) => ({
       name,
       acknowledge_links: true,
@@ -292,5 +299,10 @@ test('a silence that is planned before the next step takes its time from the ope
   await badge.waitFor({ state: 'detached' })
   await tab.page.getByText(/^none before a planned silence begins at \S/).waitFor()
   await tab.page.getByRole('button', { name: 'Escalate now' }).waitFor()
+  await list.page.getByRole('button', { name: /DiskFull/, expanded: false }).click()
+  await list.page.getByRole('row', { name: /lead.*a planned silence begins before this step is due/ }).waitFor()
+
+  await router.post('/api/v2/alerts', [{ labels: { alertname: 'HostDown' }, endsAt: inMinutes(120) }])
+  await tab.page.getByText('none while the alerts are silenced or inhibited').waitFor()
   expect([...tab.complaints, ...list.complaints]).toEqual([])
 })

@@ -47,8 +47,10 @@ export interface EscalatingAlert {
 interface ForecastStep {
   readonly snapshot: Notification
   readonly handle: object
-  /** The time at which the alert will reach the step. Undefined if the alert has already reached it. */
-  readonly dueAt: Instant | undefined
+  /** The time at which the alert will reach the step. Undefined if it has reached the step, and with `stoppedBy`. */
+  readonly dueAt?: Instant
+  /** What is going to stop the alert's wait before the step is due. */
+  readonly stoppedBy?: 'planned silence' | 'off duty'
 }
 
 export class EscalatingGroup {
@@ -182,17 +184,18 @@ export class EscalatingGroup {
     return state && { ...state, ...this.#stepTimes.of(alert, state.awaited, state.since) }
   }
 
-  /** Returns, for a forecast, the steps that an alert has reached and the awaited steps that have a due time. */
+  /** Returns, for a forecast, the steps that an alert has reached. While its wait runs, also the awaited ones. */
   stepsFor(alert: Alert): readonly ForecastStep[] {
-    const { reached = [], coming = [], since } = this.forecastOf(alert) ?? {}
-    const describe = (step: Step, dueAt?: Instant): ForecastStep => {
+    const { reached = [], coming = [], since, silencedAt } = this.forecastOf(alert) ?? {}
+    const describe = (step: Step): ForecastStep => {
       const handle = this.#deliveryOf(step)
-      return { snapshot: handle.snapshot(step, since === undefined ? [] : [alert.labels.fingerprint]), handle, dueAt }
+      return { snapshot: handle.snapshot(step, since === undefined ? [] : [alert.labels.fingerprint]), handle }
     }
-    return [
-      ...reached.map((step) => describe(step)),
-      ...coming.flatMap((step) => (step.at === undefined ? [] : describe(step, step.at))),
-    ]
+    const stoppedBy = silencedAt === undefined ? 'off duty' : 'planned silence'
+    const awaited = (since === undefined ? [] : coming).map(
+      (step): ForecastStep => ({ ...describe(step), ...(step.at === undefined ? { stoppedBy } : { dueAt: step.at }) }),
+    )
+    return [...reached.map(describe), ...awaited]
   }
 
   /**
@@ -227,13 +230,18 @@ export class EscalatingGroup {
 
   /** Returns the integrations of all steps, and of their fallbacks. */
   recipients(): readonly Recipient[] {
-    return this.steps.flatMap((step) => this.#deliveryOf(step).recipients(step))
+    return this.steps.flatMap((step) => this.recipientsOf(step))
+  }
+
+  /** Returns the integrations of a step's receiver or of whoever is on call, and of their fallbacks. */
+  recipientsOf(step: Step): readonly Recipient[] {
+    return this.#deliveryOf(step).recipients(step)
   }
 
   /** Returns the steps whose receiver or fallback has accepted a message in which this alert is firing. */
   pagedSteps(alert: Alert): readonly Step[] {
     const hasAlert = ({ deliveryStatusOf }: Recipient) => firingMessage(deliveryStatusOf(alert.labels))
-    return this.steps.filter((step) => this.#deliveryOf(step).recipients(step).some(hasAlert))
+    return this.steps.filter((step) => this.recipientsOf(step).some(hasAlert))
   }
 
   /** Evaluates the group when its timer fires. Waits first until this instance has caught up with its cluster. */

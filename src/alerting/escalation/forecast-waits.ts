@@ -6,7 +6,7 @@ import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { GroupWaits } from './group-waits.ts'
 import { planEvaluation } from './plan-evaluation.ts'
 import { type Answer, hasBegunAgain, type Progress } from './progress.ts'
-import { type GroupWait, resumedSince } from './wait.ts'
+import { type GroupWait, resumedSince, runningSince } from './wait.ts'
 
 /** Which alerts are unsuppressed (`passing`) and which are answered, from a given time until `changesAt`. */
 export interface Outlook {
@@ -20,6 +20,15 @@ export interface Outlook {
 interface NewWait {
   readonly at: Instant
   readonly reasons: (Renotification | undefined)[]
+}
+
+/** A time from `from` until before `to`, in which the waits of a group and of its alerts run on or stay stopped. */
+export interface WaitPeriod {
+  readonly from: Instant
+  readonly to: Instant
+  readonly progress: Progress | undefined
+  /** The time from which the steps count for the alert. Undefined unless the alert's own wait runs. */
+  readonly since: Instant | undefined
 }
 
 interface ForecastWaitsOptions {
@@ -70,6 +79,16 @@ export class ForecastWaits {
       if (this.#observe(at).length > 0 || countBegun() > begun) return at
     }
     return this.#next
+  }
+
+  /** Simulates the waits, and yields the periods between their changes, with the state of one alert in each. */
+  *periodsOf(alert: Alert): Generator<WaitPeriod> {
+    while (Number.isFinite(this.#next) && this.#changes++ < maxChanges) {
+      const from = this.#next
+      this.#observe(from)
+      const progress = this.#progress.get(alert)
+      yield { from, to: this.#next, progress, since: runningSince(progress) && runningSince(this.#wait) }
+    }
   }
 
   /**

@@ -57,6 +57,8 @@ export interface ExplainedDestination {
   readonly groupKey: string
   /** When a fallback stands in at the latest, or when a step that the alert has not reached is due. */
   readonly dueAt: Instant | undefined
+  /** For a step that has no `dueAt`: what is going to stop the alert's wait first. */
+  readonly stoppedBy?: 'planned silence' | 'off duty' | undefined
   /** For a rota: when the shift of the explained member ends. */
   readonly shiftEndsAt: Instant | undefined
   readonly targets: readonly ExplainedTarget[]
@@ -143,7 +145,8 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
   const flushes = group && flushesOf(group, sources)
   const explain = (what: Subject) => explainDestinations(what, alert.labels, sources)
   const escalating = group && escalator.of(group)
-  const steps = (grouped && escalating?.stepsFor(grouped)) ?? []
+  // At a later time, what stops a step may be over. `forecastSteps` knows when the step follows then.
+  const steps = (grouped && escalating?.stepsFor(grouped).filter(({ stoppedBy }) => !stoppedBy || at === now)) ?? []
   // When a wait begins, the steps may be paged again, with other alerts than now. The forecast does not follow that.
   const restartsAt = flushes && steps.length > 0 ? new Forecaster(snapshot, flushes, sources).nextStartOfWait() : 0
   return {
@@ -163,7 +166,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
       flushes,
       addressedAt: Math.max(at, (group?.timer.flushes === 0 && flushes?.first) || at),
     }),
-    steps: steps.flatMap(({ snapshot, handle, dueAt }) =>
+    steps: steps.flatMap(({ snapshot, handle, dueAt, stoppedBy }) =>
       explain({
         snapshot,
         handle,
@@ -176,7 +179,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
         },
       })
         .slice(0, 1)
-        .map((destination) => ({ ...destination, dueAt })),
+        .map((destination) => ({ ...destination, dueAt, stoppedBy })),
     ),
   }
 }

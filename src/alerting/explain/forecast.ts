@@ -12,7 +12,7 @@ import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { TimeSpan } from '../../model/time/zoned-time.ts'
 import { awaitsFirstAttempt } from '../delivery/delivery-status.ts'
 import type { Recipient } from '../delivery/retries/delivery-loops.ts'
-import { ForecastWaits, type Outlook } from '../escalation/forecast-waits.ts'
+import { ForecastWaits, type Outlook, type WaitPeriod } from '../escalation/forecast-waits.ts'
 import type { GroupWaits } from '../escalation/group-waits.ts'
 import { answerOf } from '../escalation/progress.ts'
 import type { FlushContext } from '../flush/flush-context.ts'
@@ -144,6 +144,12 @@ export class Forecaster {
   /** Returns when an alert of the group next begins to wait for an answer, for the first time or again. */
   nextStartOfWait(): Instant {
     return this.#forecastWaits()?.nextStart() ?? never
+  }
+
+  /** See `ForecastWaits.periodsOf`. Yields nothing on a route without steps. */
+  periodsOfWait(about: LabelSet): Iterable<WaitPeriod> {
+    const alert = this.#snapshot.alerts.find(({ labels }) => labels.equals(about))
+    return (alert && this.#forecastWaits()?.periodsOf(alert)) ?? []
   }
 
   #entryOf(target: Recipient): ExpectedEntry {

@@ -58,12 +58,15 @@ function labelLine(labels: WireExplanation['labels']): readonly string[] {
 
 /** The details of a row are in lines of their own, so that a long error does not stretch the table. */
 function outcomeLines(
-  { outcomes = [], config }: WireExplanation,
+  { outcomes = [], config, at }: WireExplanation,
   printable: (text: string) => string,
   screen: Screen | undefined,
 ): readonly string[] {
   if (outcomes.length === 0) return []
-  const rows = outcomes.map((outcome) => ({ ...plainCells(outcome, config?.file), when: outcome.at ?? '' }))
+  const rows = outcomes.map((outcome) => ({
+    ...plainCells(outcome, { at, file: config?.file }),
+    when: outcome.at ?? '',
+  }))
   const names = ['Receiver', 'State', 'When', 'Next']
   const cells = rows.map(({ target, state, when, next }) => [target, state, when, next].map(printable))
   const table = screen

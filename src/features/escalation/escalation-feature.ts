@@ -20,7 +20,7 @@ export function escalationFeature(
   })
   return {
     routes: [...escalationRoutes(needs, needs.installed.of(historyFeature).reader), escalateNowRoute(needs)],
-    explanation: { explain: (labels) => ({ sentences: explainEscalation(labels, needs) }) },
+    explanation: { explain: (labels, at) => ({ sentences: explainEscalation(labels, at, needs) }) },
     metrics: [escalated],
     counts: { 'alerts escalated': ({ receiver, alerts }) => escalated.add(alerts, receiver) },
     logLines: {

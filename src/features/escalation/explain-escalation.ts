@@ -5,42 +5,98 @@ import type { GroupWaits } from '../../alerting/escalation/group-waits.ts'
 import type { ComingSteps } from '../../alerting/escalation/step-times.ts'
 import { type Step, stepsOf } from '../../alerting/escalation/steps.ts'
 import { resumedSince } from '../../alerting/escalation/wait.ts'
+import { forecastSteps, type StepForecast, type StepPage } from '../../alerting/explain/forecast-steps.ts'
 import { matchRoutes, type Route } from '../../alerting/routing/route.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { isResolvedAt } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { formatDuration } from '../../model/time/duration.ts'
-import type { Duration } from '../../model/time/instant.ts'
+import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Services } from '../feature.ts'
+
+type Needs = Pick<Services, 'alerts' | 'coordinator' | 'clock'>
+
+/** How many pages to steps the explanation of a later time lists. */
+const maxPages = 10
 
 /**
  * The rows have the steps with their times. These sentences say what no row can: that the wait has not begun, is
- * stopped, or may change.
+ * stopped, or may change. For a later time, they also list whom the steps page until then.
  */
-export function explainEscalation(
-  labels: LabelSet,
-  { alerts, coordinator, clock }: Pick<Services, 'alerts' | 'coordinator' | 'clock'>,
-): readonly string[] {
+export function explainEscalation(labels: LabelSet, at: Instant, needs: Needs): readonly string[] {
+  const { alerts, coordinator, clock } = needs
   const alert = alerts.find(labels.fingerprint)
   if (alert !== undefined && isResolvedAt(alert, clock.now())) return []
-  const sentenceOf = (route: Route): string | readonly string[] => {
+  const isLater = at > clock.now()
+  const forecasts = isLater ? forecastsOf(labels, at, needs) : new Map<Route, StepForecast>()
+  const sentencesOf = (route: Route): readonly string[] => {
     const steps = stepsOf(route, coordinator.current)
     const group = coordinator.escalator.groupsOf(labels).find((each) => each.group.route === route)
     const state = alert && group?.forecastOf(alert)
+    const forecast = forecasts.get(route)
     if (steps.length === 0) return []
-    if (group && state?.since !== undefined) return caveats(state, group.waits)
+    if (group && state?.since !== undefined)
+      return [...caveats(state, group.waits), ...stoppedText(route, forecast?.stoppedBefore)]
+    if (forecast && (state || forecast.pages.length > 0)) return stoppedText(route, forecast.stoppedBefore)
     if (state === undefined) {
       const since = group && resumedSince(group.waits.wait, clock.now(), route.groupInterval)
-      return beforeWaitText(steps, route, since && clock.now() - since)
+      return [beforeWaitText(steps, route, since && clock.now() - since)]
     }
     const isAnswered = group?.waits.progressOf(state.alert)?.answer !== undefined
-    if (!isAnswered && state.awaited.length === 0) return []
-    return `Its escalation from ${route.receiver} is stopped. Once it is neither acknowledged nor suppressed, it escalates ${listed((isAnswered ? steps : state.awaited).map(waitText))} at the latest.`
+    return isLater ? [] : stoppedText(route, isAnswered ? steps : state.awaited)
   }
   const routes = matchRoutes(coordinator.config.route, labels)
   // The shifts that are off duty would all say the same.
-  const active = routes.filter((route) => coordinator.current.mutedBy(route, clock.now()).length === 0)
-  return (active.some(({ escalate }) => escalate.length > 0) ? active : routes).flatMap(sentenceOf)
+  const active = routes.filter((route) => coordinator.current.mutedBy(route, at).length === 0)
+  return [
+    ...pagesText([...forecasts.values()], at, needs),
+    ...(active.some(({ escalate }) => escalate.length > 0) ? active : routes).flatMap(sentencesOf),
+  ]
+}
+
+function forecastsOf(labels: LabelSet, until: Instant, needs: Needs): ReadonlyMap<Route, StepForecast> {
+  const { coordinator, clock } = needs
+  const forecasts = new Map<Route, StepForecast>()
+  for (const group of coordinator.current.dispatcher.groupsOf(labels)) {
+    const alert = group.get(labels.fingerprint)
+    // No one knows when an alert that waits for its resend goes on.
+    if (alert === undefined || coordinator.unconfirmed.waitsUntil(alert, clock.now()) > clock.now()) continue
+    const forecast = forecastSteps(group, alert, { until, maxPages }, coordinator.flushContext)
+    if (forecast !== undefined) forecasts.set(group.route, forecast)
+  }
+  return forecasts
+}
+
+function pagesText(forecasts: readonly StepForecast[], at: Instant, { coordinator }: Needs): readonly string[] {
+  const incompleteFrom = Math.min(...forecasts.map((each) => each.incompleteFrom ?? Number.POSITIVE_INFINITY))
+  const sorted = forecasts.flatMap(({ pages }) => pages).sort((one, other) => one.at - other.at)
+  // Two routes may lead to one step at the same time.
+  const byText = new Map(sorted.filter((page) => page.at < incompleteFrom).map((page) => [pageText(page), page]))
+  const shown = [...byText].slice(0, maxPages)
+  const limited = coordinator.config.receivers.filter(
+    ({ name, rateLimit }) => rateLimit && shown.some(([, { receiver }]) => receiver === name),
+  )
+  const sentences: string[] = []
+  const [last, ...others] = shown.map(([text]) => `to ${text}`).reverse()
+  if (last !== undefined)
+    sentences.push(
+      `By ${isoTime(at)}, it escalates ${[...others.reverse(), others.length > 0 ? `and ${last}` : last].join(', ')}.`,
+    )
+  if (byText.size > maxPages) sentences.push('More steps follow.')
+  else if (incompleteFrom <= at) sentences.push(`More steps may follow from ${isoTime(incompleteFrom)} on.`)
+  return [...sentences, ...limited.map(({ name }) => `The rate limit of ${name} may delay its page.`)]
+}
+
+function pageText({ step, receiver, at }: StepPage): string {
+  return `${receiver === step.receiver ? receiver : `${receiver} for ${step.receiver}`} at ${isoTime(at)}`
+}
+
+/** @param steps those that follow once the alert is unanswered again */
+function stoppedText({ receiver }: Route, steps: readonly Step[] = []): readonly string[] {
+  if (steps.length === 0) return []
+  return [
+    `Its escalation from ${receiver} is stopped. Once it is neither acknowledged nor suppressed, it escalates ${listed(steps.map(waitText))} at the latest.`,
+  ]
 }
 
 /** @param waited how long the alert's group has been unanswered. Undefined if it is not, or does not exist. */

@@ -2,6 +2,7 @@
 
 import type { Coordinator } from '../../alerting/coordinator/coordinator.ts'
 import { firingMessage } from '../../alerting/delivery/delivery-status.ts'
+import type { EscalatingGroup } from '../../alerting/escalation/escalating-group.ts'
 import type { Caller } from '../../api/identity/caller.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import type { Acknowledgement } from '../../model/acknowledgement.ts'
@@ -22,7 +23,7 @@ export function* describeLink(linked: LinkedAlerts, visit: Visit): Generator<voi
   const { firing, suppressed, quiet } = linked
   const { acknowledgements } = visit.coordinator
   const { open, foreign, taken, toEscalate } = yield* sortForCaller(firing, visit)
-  const next = yield* nextStep(firing, visit)
+  const next = yield* nextStep(linked, visit)
   const notified = [...(yield* lastNotified(linked, visit))]
   return {
     firing: firing.length,
@@ -50,23 +51,36 @@ export function* receiversOnRequest(alerts: readonly Alert[], { coordinator }: P
   return [...receivers]
 }
 
-function* nextStep(alerts: readonly Alert[], { coordinator }: Visit) {
+function* nextStep({ firing, quiet }: LinkedAlerts, { coordinator, now }: Visit) {
+  const isMuted = ({ group }: EscalatingGroup): boolean => coordinator.current.mutedBy(group.route, now).length > 0
   let next: { readonly receiver: string; readonly at: Instant } | undefined
   let offDutyAt: Instant | undefined
   let silencedAt: Instant | undefined
-  for (const alert of alerts) {
+  const waits = new Set<'running' | WireLinkedGroup['stoppedBy']>()
+  for (const alert of firing) {
+    const { fingerprint } = alert.labels
     for (const group of coordinator.escalator.groupsOf(alert.labels)) {
       const state = group.forecastOf(alert)
       const [{ receiver = '', at = undefined } = {}] = state?.coming ?? []
       offDutyAt ??= state?.offDutyAt
       if (state?.silencedAt !== undefined) silencedAt = Math.min(state.silencedAt, silencedAt ?? state.silencedAt)
       if (at !== undefined && at < (next?.at ?? Number.POSITIVE_INFINITY)) next = { receiver, at }
+      if (state?.since !== undefined) waits.add('running')
+      else if (group.steps.length > 0 && !coordinator.acknowledgements.find(fingerprint))
+        waits.add(quiet.has(fingerprint) ? 'suppression' : isMuted(group) ? 'mute time' : undefined)
     }
     yield
   }
   const onCall = next && coordinator.rotas.dutyAt(next.receiver, next.at)?.receiver
   if (next !== undefined) return { next: { ...next, ...(onCall && { onCall }), at: isoTime(next.at) } }
-  return { ...(offDutyAt && { offDutyAt: isoTime(offDutyAt) }), ...(silencedAt && { silencedAt: isoTime(silencedAt) }) }
+  // Of a day shift and a night shift, one is always muted.
+  if (waits.has('running')) waits.delete('mute time')
+  const stoppedBy = (['suppression', 'mute time'] as const).find((cause) => waits.has(cause))
+  return {
+    ...(offDutyAt && { offDutyAt: isoTime(offDutyAt) }),
+    ...(silencedAt && { silencedAt: isoTime(silencedAt) }),
+    ...(stoppedBy && { stoppedBy }),
+  }
 }
 
 /**

@@ -54,6 +54,10 @@ export const WireLinkedGroup = w.component('LinkedGroup', 'The alerts to which a
   next: w.optional(WireNextStep, 'The earliest step that is due unless the alerts are acknowledged.'),
   offDutyAt: w.optional(w.time, 'Present instead of `next` if the route goes off duty before its next step: when it does.'),
   silencedAt: w.optional(w.time, 'Present instead of `next` if a planned silence begins before the next step: when it does.'),
+  stoppedBy: w.optional(
+    v.picklist(['suppression', 'mute time']),
+    'Present instead of `next` if steps follow only after a silence or an inhibition has ended, or after a mute time.',
+  ),
   onRequest,
 })
 export type WireLinkedGroup = w.Json<typeof WireLinkedGroup>

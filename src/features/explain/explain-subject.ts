@@ -44,7 +44,10 @@ export async function explainSubject(
     : await explainLive({ ...deps, history: page && history }, { ...subject, isLater: subject.at > now })
   const facts = withRelevantGaps(allFacts, outcomes)
   const rows = outcomes.map(
-    (outcome): WireOutcome => ({ ...outcome, text: outcomeText(outcome, routing.config?.file) }),
+    (outcome): WireOutcome => ({
+      ...outcome,
+      text: outcomeText(outcome, { at: isoTime(subject.at), file: routing.config?.file }),
+    }),
   )
   const notes = additions.flatMap(({ sentences }) => sentences)
   const textOf = (some: readonly WireOutcome[]): readonly string[] => [...new Set(some.map(({ text }) => text))]

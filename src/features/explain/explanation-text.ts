@@ -30,25 +30,40 @@ function gapText(gap: WireGap): string {
   return `${gapSentence(gap)}${isCut ? ` Its history is complete only until ${gap.from}.` : ''}`
 }
 
-/**
- * Returns a row in one line, such as `payments (slack): notified at …. Next: repetition at ….`
- * @param file the path of the configuration file, if it is known
- */
-export function outcomeText(outcome: Outcome, file: string | undefined): string {
-  const { target, state, details, next } = plainCells(outcome, file)
+/** What the texts of a row need from its explanation. */
+export interface RowContext {
+  /** The explained time, in ISO format. */
+  readonly at: string
+  /** The path of the configuration file, if it is known. */
+  readonly file: string | undefined
+}
+
+/** Returns a row in one line, such as `payments (slack): notified at …. Next: repetition at ….` */
+export function outcomeText(outcome: Outcome, context: RowContext): string {
+  const { target, state, details, next } = plainCells(outcome, context)
+  if (isEarlierStep(outcome, context)) return `${target}: ${[state, ...details].join(' ')}.`
   const isLasting = outcome.state === 'sending' || outcome.state === 'suppressed'
   const time =
     outcome.at === undefined || outcome.state === 'not notified' ? '' : ` ${isLasting ? 'since' : 'at'} ${outcome.at}`
   return `${target}: ${state}${time}${details.length === 0 ? '' : `: ${details.join('; ')}`}.${next && ` Next: ${next}.`}`
 }
 
-/** Like `outcomeCells`, with the ids of the silences, to which the page has links instead. */
-export function plainCells(outcome: Outcome, file: string | undefined): OutcomeCells {
+/** Like `outcomeCells`, for any explained time, and with the ids of the silences, to which the page has links. */
+export function plainCells(outcome: Outcome, context: RowContext): OutcomeCells {
   const { by = [], silences } = outcome.suppression ?? {}
-  const cells = outcomeCells(outcome, file)
+  const cells = outcomeCells(outcome, context.file)
+  if (isEarlierStep(outcome, context)) {
+    const details = ['unless this alert is acknowledged or suppressed']
+    return { ...cells, state: `due at ${outcome.next?.at},`, details, next: '' }
+  }
   return silences?.length === by.length
     ? { ...cells, details: cells.details.toSpliced(1, 0, `silence ${by.join(', ')}`) }
     : cells
+}
+
+/** As of 19:00, a step that is due at 17:00 is neither "waiting" nor "next". */
+function isEarlierStep({ next }: Outcome, { at }: RowContext): boolean {
+  return next?.event === 'escalation' && next.at !== undefined && Date.parse(next.at) < Date.parse(at)
 }
 
 /**

@@ -3,12 +3,13 @@
 
 import type { Accepted } from '../../alerting/delivery/delivery-status.ts'
 import type { ExplainedDestination, ExplainedGroup, ExplainedTarget } from '../../alerting/explain/explain-alert.ts'
-import type { Forecast } from '../../alerting/explain/forecast.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { pathOfKey } from '../../model/delivery-path.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import { laterProgress } from './later-progress.ts'
+import { eventOf, nextOf } from './next-event.ts'
 import { defined, type Outcome, type Progress } from './outcome.ts'
 import { type ExplanationContext, wireSuppression } from './wire-explanation.ts'
 
@@ -20,7 +21,7 @@ export interface LiveContext extends ExplanationContext {
 }
 
 /** What one row is about. */
-interface Row extends ExplainedTarget, Pick<ExplainedDestination, 'groupKey' | 'dueAt' | 'shiftEndsAt'> {
+interface Row extends ExplainedTarget, Pick<ExplainedDestination, 'groupKey' | 'dueAt' | 'stoppedBy' | 'shiftEndsAt'> {
   readonly group: ExplainedGroup
 }
 
@@ -43,7 +44,7 @@ export function laterOutcomes(context: LiveContext, group: ExplainedGroup, later
   const suppression = suppressionOf(context, group)
   return rowsOf(group, {
     own(row) {
-      if (suppression === undefined) return laterProgress(context, row, later)
+      if (suppression === undefined) return progressAt(context, row, later)
       const { notifiedAt, sender } = deliveryProgress(context, row)
       return { state: 'suppressed', suppression, ...defined({ notifiedAt, sender }) }
     },
@@ -56,7 +57,7 @@ export function laterOutcomes(context: LiveContext, group: ExplainedGroup, later
       if (isAwaited(row)) return awaitedStep(context, row)
       const progress = deliveryProgress(context, row)
       if (progress.state !== 'notified') return undefined
-      const { next: _, ...reminded } = laterProgress(context, row, later)
+      const { next: _, ...reminded } = progressAt(context, row, later)
       return reminded.at === progress.at ? progress : reminded
     },
   })
@@ -80,10 +81,10 @@ function rowsOf(
     progressOf: Describe,
     path: Partial<Outcome>,
   ): readonly Outcome[] =>
-    destinations.flatMap(({ groupKey, dueAt, shiftEndsAt, targets }) =>
+    destinations.flatMap(({ groupKey, dueAt, stoppedBy, shiftEndsAt, targets }) =>
       targets.flatMap((target) => {
         const { receiver, name, index } = target.integration
-        const progress = progressOf({ ...target, groupKey, dueAt, shiftEndsAt, group })
+        const progress = progressOf({ ...target, groupKey, dueAt, stoppedBy, shiftEndsAt, group })
         const rota = defined({ rota: pathOfKey(groupKey).rota?.name })
         return progress === undefined ? [] : { receiver, integration: { name, index }, ...rota, ...path, ...progress }
       }),
@@ -138,33 +139,16 @@ interface Later {
   readonly limited: ReadonlySet<string>
 }
 
-function laterProgress(context: LiveContext, row: Row, { at, limited }: Later): Progress {
-  const { next, around, isAcknowledged } = row
-  const { state, notifiedAt, sender, cause, ...progress } = deliveryProgress(context, row)
+function progressAt(context: LiveContext, row: Row, { at, limited }: Later): Progress {
+  const { next, around, isAcknowledged, groupKey, integration, group } = row
+  const present = deliveryProgress(context, row)
   // However long ago a receiver has refused, nothing shows that it works until it has accepted a message.
-  const result = context.lastResult(row.groupKey, row.integration)
-  const error = progress.error ?? (result?.result === 'sent' ? undefined : result?.error)
-  const known = defined({ notifiedAt, sender })
+  const result = context.lastResult(groupKey, integration)
+  const error = present.error ?? (result?.result === 'sent' ? undefined : result?.error)
   // A step's reminder follows that of the route's receiver, so both limits count.
-  const hasRateLimit = limited.has(row.integration.receiver) || limited.has(row.group.destinations[0]?.receiver ?? '')
-  const isFailing = error !== undefined || state === 'sending'
-  const isDue = next !== undefined && next.at <= at
-  const upcoming = (forecast: Forecast | undefined) =>
-    forecast && nextOf(eventOf(forecast, { hasEnded: false, isKnown: isDue || !!notifiedAt }), forecast.at)
-  if (cause === 'left out') return { state, cause }
-  if (notifiedAt === undefined) {
-    if (isFailing) return { state: 'unknown', cause: 'failing now', ...defined({ error }) }
-    if (state !== 'waiting' || (isDue && hasRateLimit)) return { state: 'unknown', cause: 'rate limit' }
-    if (!isDue) return { state: 'waiting', ...upcoming(next) }
-  }
-  // A member may get an acknowledged alert in an earlier shift, and then does not get it again.
-  if (isAcknowledged && (notifiedAt !== undefined || pathOfKey(row.groupKey).rota))
-    return { state: 'notified', ...known, isAcknowledged }
-  if (next !== undefined && !isDue)
-    return { state: 'notified', ...defined({ at: notifiedAt }), ...known, ...upcoming(next) }
-  // Without a time, the row says only that the integration has the alert.
-  if (hasRateLimit || isFailing || around?.last === undefined) return { state: 'notified', ...known }
-  return { state: 'notified', at: isoTime(around.last.at), ...upcoming(around.next) }
+  const hasRateLimit = limited.has(integration.receiver) || limited.has(group.destinations[0]?.receiver ?? '')
+  const isRotaMember = pathOfKey(groupKey).rota !== undefined
+  return laterProgress({ at, present, error, next, around, isAcknowledged, hasRateLimit, isRotaMember })
 }
 
 function fallbackProgress(context: LiveContext, row: Row): Progress | undefined {
@@ -177,7 +161,9 @@ function fallbackProgress(context: LiveContext, row: Row): Progress | undefined 
 
 function stepProgress(context: LiveContext, row: Row): Progress | undefined {
   // During the start delay, no review has stopped the wait of a suppressed alert yet.
-  if (isAwaited(row)) return row.group.suppressions.length > 0 ? undefined : awaitedStep(context, row)
+  const isSuppressed = row.group.suppressions.length > 0
+  if (isAwaited(row)) return isSuppressed ? undefined : awaitedStep(context, row)
+  if (row.stoppedBy !== undefined) return isSuppressed ? undefined : { state: 'waiting', cause: row.stoppedBy }
   const progress = presentProgress(context, row)
   // A step that is due does not wait for a flush. The alert was acknowledged before it was sent, or the step was
   // removed.
@@ -268,19 +254,4 @@ function acceptedProgress({ state, alertStatus, digestKey, sender }: Accepted, a
 
 function suppressionOf(context: LiveContext, { suppressions: [first] }: ExplainedGroup): Outcome['suppression'] {
   return first && wireSuppression(context, first)
-}
-
-type NextEvent = NonNullable<Outcome['next']>['event']
-
-function eventOf(
-  { by, reason }: Forecast,
-  { hasEnded, isKnown }: { readonly hasEnded: boolean; readonly isKnown: boolean },
-): NextEvent {
-  if (by !== 'flush') return by
-  if (hasEnded) return 'end'
-  return isKnown && reason === 'repeat interval elapsed' ? 'repetition' : 'notification'
-}
-
-function nextOf(event: NextEvent, at?: Instant): Pick<Outcome, 'next'> {
-  return { next: { event, ...(at !== undefined && { at: isoTime(at) }) } }
 }

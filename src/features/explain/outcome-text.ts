@@ -51,6 +51,8 @@ const causes: Readonly<Record<NonNullable<Outcome['cause']>, string>> = {
   unconfirmed: t`for the alert to be resent`,
   'not in digest': t`the digest will leave it out, because it is suppressed or answered by then`,
   handover: t`the shift ends before the digest, so the next member gets the alert instead`,
+  'planned silence': t`a planned silence begins before this step is due`,
+  'off duty': t`the route goes off duty before this step is due`,
 }
 
 /**

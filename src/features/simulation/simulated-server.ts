@@ -11,6 +11,7 @@ import { NotificationLog } from '../../alerting/notification-log/notification-lo
 import { silenceRow } from '../../alerting/silences/silence-row.ts'
 import { SilenceStore } from '../../alerting/silences/silence-store.ts'
 import { LastResults } from '../../api/read-model/last-results.ts'
+import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { isResolvedAt } from '../../model/alert.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
@@ -204,9 +205,13 @@ export class SimulatedServer {
         : group,
     )
     const rows = groups.flatMap((group) => presentOutcomes(context, group))
-    const notes = explainEscalation(labels, { alerts: this.#alerts, coordinator: this.coordinator, clock: this.clock })
+    const notes = explainEscalation(labels, now, {
+      alerts: this.#alerts,
+      coordinator: this.coordinator,
+      clock: this.clock,
+    })
     return [
-      ...rows.map((outcome) => outcomeText(outcome, this.#config.file)),
+      ...rows.map((outcome) => outcomeText(outcome, { at: isoTime(now), file: this.#config.file })),
       ...notes,
       ...explainRotas(labels, now, this.coordinator),
     ].join(' ')

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Location } from '../../formats/go/time/location.ts'
-import { findZone, readTypedTime } from './typed-time.ts'
+import { findZone, laterToday, readTypedTime } from './typed-time.ts'
 
 const setting = { zone: Location.parse('Europe/Zurich'), after: Date.parse('2027-01-14T14:00:00Z') }
 
@@ -15,6 +15,18 @@ test.each([
   ['22:00 UTC', '2027-01-14T22:00Z'],
 ])('%s is %s', (typed, meant) => {
   expect(readTypedTime(typed, setting)).toBe(Date.parse(meant))
+})
+
+test.each([
+  ['22:30', '2027-01-14 22:30'],
+  ['15:00', undefined],
+  ['14:30 UTC', '2027-01-14 14:30 UTC'],
+  ['5:00 Pacific/Auckland', '2027-01-15 5:00 Pacific/Auckland'],
+  ['2027-01-14 22:30', undefined],
+  ['+2h', undefined],
+  ['', undefined],
+])('at 15:00, "%s" is still to come today as %s', (typed, dated) => {
+  expect(laterToday(typed, { zone: setting.zone, now: setting.after })).toBe(dated)
 })
 
 test.each([

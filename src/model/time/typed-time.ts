@@ -29,15 +29,13 @@ export class AmbiguousTimeError extends Error {
  * @throws AmbiguousTimeError
  */
 export function readTypedTime(typed: string, setting: TimeSetting): Instant | undefined {
-  const [, rest, zoneName] = /^(.*\d) +([a-z_]+\/[\w/+-]+|utc)$/i.exec(typed.trim()) ?? []
-  const zone = zoneName === undefined ? setting.zone : findZone(zoneName)
+  const { text, zone } = splitZone(typed, setting.zone)
   if (zone === undefined) return undefined
-  const text = inIsoForm(rest ?? typed)
   if (/^\d\d?[./]\d\d?[./]\d{2,4}\b/.test(text))
     throw new AmbiguousTimeError(typed, 'may begin with the day or with the month: write the date like 2027-01-15')
   if (/^\d{4}-\d\d-\d\d$/.test(text)) throw new AmbiguousTimeError(typed, `has no time of day: write '${text} 09:00'`)
   if (/T.*(?:Z|[+-]\d\d:\d\d)$/.test(text)) return parseZonedTime(text, zone)?.first ?? parseTimestamp(text)?.at
-  const local = /^\d\d?:/.test(text) ? withDate(text, { ...setting, zone }) : parseZonedTime(text, Location.utc)?.first
+  const local = isTimeOfDay(text) ? withDate(text, { ...setting, zone }) : parseZonedTime(text, Location.utc)?.first
   if (local === undefined) return undefined
   const at = instantOf(local, zone)
   if (setting.before !== undefined) return at
@@ -46,6 +44,27 @@ export function readTypedTime(typed: string, setting: TimeSetting): Instant | un
   if (localTimeOf(at + hour, zone) === local)
     throw new AmbiguousTimeError(typed, 'occurs twice when the clocks change: add the offset, such as +02:00')
   return at
+}
+
+/** For a time of day that is still to come today, puts today's date before it. Undefined for any other text. */
+export function laterToday(
+  typed: string,
+  { zone: own, now }: { readonly zone: Location; readonly now: Instant },
+): string | undefined {
+  const { text, zone } = splitZone(typed, own)
+  if (zone === undefined || !isTimeOfDay(text)) return undefined
+  const dated = `${formatZonedTime(now, zone).slice(0, 10)} ${typed.trim()}`
+  return (readTypedTime(dated, { zone, before: now }) ?? now) > now ? dated : undefined
+}
+
+/** `zone` is undefined if the text names one that is not known. */
+function splitZone(typed: string, otherwise: Location): { readonly text: string; readonly zone: Location | undefined } {
+  const [, rest, name] = /^(.*\d) +([a-z_]+\/[\w/+-]+|utc)$/i.exec(typed.trim()) ?? []
+  return { text: inIsoForm(rest ?? typed), zone: name === undefined ? otherwise : findZone(name) }
+}
+
+function isTimeOfDay(text: string): boolean {
+  return /^\d\d?:/.test(text)
 }
 
 /** Returns a local time, read as if it were in UTC. */

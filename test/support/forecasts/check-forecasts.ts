@@ -5,7 +5,7 @@ import { day, second } from '../../../src/model/time/instant.ts'
 import { randomNumbers } from '../random.ts'
 import { withScriptedServices } from '../scripted-services.ts'
 import { drawSituation, iso, members, noon, type Server } from './situation.ts'
-import { askAboutFuture, type Statement } from './statements.ts'
+import { askAboutFuture, type Page, type Statement } from './statements.ts'
 
 /** One alert in one request to a service. */
 interface Message {
@@ -14,6 +14,10 @@ interface Message {
   readonly alert: string
   readonly step: string | undefined
   readonly isDigest: boolean
+  readonly isReminder: boolean
+  /** How many alerts the request has. */
+  readonly size: number
+  readonly isAcknowledged: boolean
   readonly isAccepted: boolean
 }
 
@@ -37,11 +41,19 @@ export async function checkForecasts(seed: number) {
       const at = server.now()
       const receiver = url.slice(url.lastIndexOf('/') + 1)
       const isAccepted = receiver !== refusing?.receiver || at >= refusing.until
-      const { alerts, groupKey } = JSON.parse(body)
+      const { alerts, groupKey, notification_reason: reason } = JSON.parse(body)
+      const request = {
+        at,
+        receiver,
+        isAccepted,
+        size: alerts.length,
+        isDigest: groupKey.includes('digest='),
+        isReminder: reason === 'repeat interval elapsed',
+      }
       for (const { fingerprint: alert, annotations } of alerts) {
         // Members are paged by a step only through the rota `secondary`.
         const step = annotations.tocsin_escalated_from && (members.includes(receiver) ? 'secondary' : receiver)
-        messages.push({ at, receiver, alert, step, isDigest: groupKey.includes('digest='), isAccepted })
+        messages.push({ ...request, alert, step, isAcknowledged: 'tocsin_acknowledged_by' in annotations })
       }
       return isAccepted ? undefined : { status: 401 }
     },
@@ -67,15 +79,16 @@ export async function checkForecasts(seed: number) {
 }
 
 /** Returns what has happened instead. Undefined if the statement is true, or excused. */
-function contradiction(statement: Statement, { now, messages, holds }: Facts): string | undefined {
+function contradiction(statement: Statement, facts: Facts): string | undefined {
+  if (statement.kind === 'page') return falsePage(statement, facts)
+  if (statement.kind === 'complete') return missingPage(statement, facts)
+  const { now, messages, holds } = facts
   const { alerts, step, receiver } = statement
-  const isNear = (one: number | undefined, other: number) => one !== undefined && Math.abs(one - other) <= precision
   const toReceiver = messages.filter(
     (each) => alerts.includes(each.alert) && each.receiver === (receiver ?? each.receiver),
   )
   const own = toReceiver.filter((each) => each.step === step)
   const accepted = own.filter(({ isAccepted }) => isAccepted)
-  const describe = (message: Message | undefined) => (message ? `${message.receiver} at ${iso(message.at)}` : 'none')
   // The first excuse: no one can know that a member refuses who has not been tried. That changes all that follows.
   const [attempt] = own
   const dependsOn = statement.kind === 'next' ? statement.after : statement.by
@@ -102,4 +115,42 @@ function contradiction(statement: Statement, { now, messages, holds }: Facts): s
     if (isHeld && !statement.isDigest) return undefined
   }
   return `the next message is ${describe(first)}`
+}
+
+function falsePage({ alerts, step, receiver, at, mayBeHeld }: Page, { messages, holds }: Facts): string | undefined {
+  const own = messages.filter((each) => alerts.includes(each.alert) && each.receiver === receiver)
+  // A digest lists an alert once, even if a route and its step have both held it.
+  if (own.some((each) => isNear(each.at, at) && (each.isDigest || (each.step === step && !each.isReminder))))
+    return undefined
+  if (mayBeHeld && holds.some((hold) => isNear(hold.at, at) && hold.receiver === receiver)) return undefined
+  return `${receiver} is not paged at ${iso(at)}`
+}
+
+function missingPage(
+  { alerts, by, listed }: Statement & { readonly kind: 'complete' },
+  { now, messages }: Facts,
+): string | undefined {
+  const accepted = messages.filter((each) => alerts.includes(each.alert) && each.step && each.isAccepted)
+  const isPage = (message: Message) => {
+    const isFirst =
+      accepted.find((each) => each.step === message.step && each.receiver === message.receiver) === message
+    // A later digest may have only a reminder, and a later message with two alerts may be about the other one.
+    const isAboutAlert = isFirst || (message.size === 1 && !message.isReminder)
+    return isAboutAlert && !message.isAcknowledged
+  }
+  const isListed = ({ step, receiver, at }: Message) =>
+    listed.some(
+      (page) =>
+        page.step === step && page.receiver === receiver && (isNear(page.at, at) || (page.mayBeHeld && page.at < at)),
+    )
+  const missing = accepted.find((each) => now < each.at && each.at <= by - precision && isPage(each) && !isListed(each))
+  return missing && `there is a page to ${describe(missing)}`
+}
+
+function isNear(one: number | undefined, other: number): boolean {
+  return one !== undefined && Math.abs(one - other) <= precision
+}
+
+function describe(message: Message | undefined): string {
+  return message ? `${message.receiver} at ${iso(message.at)}` : 'none'
 }

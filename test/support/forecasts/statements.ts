@@ -21,13 +21,19 @@ export type Claim =
   | { readonly kind: 'next'; readonly after: number; readonly at: number; readonly isDigest?: boolean }
   /** By the time `by`, a message has been accepted. If `at` is set, the last one is accepted then. */
   | { readonly kind: 'notified'; readonly by: number; readonly at: number | undefined }
+  /** A message that is no reminder is sent at `at`, or a rate limit holds it then if `mayBeHeld`. */
+  | { readonly kind: 'page'; readonly at: number; readonly mayBeHeld: boolean }
+  /** The statements of the kind `page` in `listed` are all pages to steps until `by`. */
+  | { readonly kind: 'complete'; readonly by: number; readonly listed: readonly Page[] }
   /** No further message is accepted until `by`. */
   | { readonly kind: 'waiting'; readonly by: number }
 
-type Source = 'explain' | 'explain --at' | 'countdown' | 'badge' | 'link'
+type Source = 'explain' | 'explain --at' | 'list of steps' | 'countdown' | 'badge' | 'link'
 
 /** `text` says what was asked and answered. */
 export type Statement = Subject & Claim & { readonly source: Source; readonly text: string }
+
+export type Page = Subject & Extract<Claim, { kind: 'page' }>
 
 /** Returns the statements of `explain`, the countdowns of the groups, the badges and the links. */
 export async function askAboutFuture(server: Server, { alerts, now, later }: Situation): Promise<readonly Statement[]> {
@@ -43,7 +49,12 @@ export async function askAboutFuture(server: Server, { alerts, now, later }: Sit
     for (const at of [now, ...later]) {
       const source = at === now ? 'explain' : 'explain --at'
       const query = `fingerprint=${fingerprint}${at === now ? '' : `&at=${iso(at)}`}`
-      const { outcomes = [] }: WireExplanation = await get(`explain?${query}`)
+      const { outcomes = [], notes = [] }: WireExplanation = await get(`explain?${query}`)
+      if (at !== now) {
+        const text = `explain ${nameOf(alerts, fingerprint)} at ${iso(at)}: ${notes.join(' ')}`
+        for (const each of claimsAboutSteps(notes.join(' '), fingerprint, at))
+          statements.push({ ...each, source: 'list of steps', text })
+      }
       for (const outcome of outcomes) {
         const { receiver, rota, escalatedFrom } = outcome
         const subject = { alerts: [fingerprint], receiver, step: escalatedFrom && (rota ?? receiver) }
@@ -70,6 +81,19 @@ function* claimsOf({ state, at, next }: WireOutcome, now: number, asked: number)
   if (asked === now || isStepAhead) return
   if (state === 'notified') yield { kind: 'notified', by: asked, at: at === undefined ? undefined : Date.parse(at) }
   if (state === 'waiting') yield { kind: 'waiting', by: asked }
+}
+
+function claimsAboutSteps(notes: string, alert: string, asked: number): readonly (Subject & Claim)[] {
+  const [list = ''] = /By \S+, it escalates .*?Z\./.exec(notes) ?? []
+  const listed = Array.from(
+    list.matchAll(/to (\w+)(?: for (\w+))? at (\S+Z)/g),
+    ([, receiver, rota, at = '']): Page => {
+      const mayBeHeld = notes.includes(`The rate limit of ${receiver} may delay`)
+      return { kind: 'page', alerts: [alert], receiver, step: rota ?? receiver, at: Date.parse(at), mayBeHeld }
+    },
+  )
+  const by = notes.includes('More steps') ? (listed.at(-1)?.at ?? 0) - 1 : asked
+  return [...listed, { kind: 'complete', alerts: [alert], step: undefined, by, listed }]
 }
 
 function nameOf(alerts: readonly LabelSet[], fingerprint: string) {

@@ -275,7 +275,7 @@ describe('the explanation', () => {
       {},
       '20m',
       '&at=2026-01-05T13:00:00Z',
-      `${paged} c (webhook), escalation from a: waiting. Next: notification at 12:33:30, unless this alert is acknowledged or suppressed.`,
+      `${paged} c (webhook), escalation from a: due at 12:33:30, unless this alert is acknowledged or suppressed. By 13:00, it escalates to c at 12:33:30.`,
     ],
     ['of the past', {}, '1h', '&at=2026-01-05T12:20:00Z', paged],
     [
@@ -318,7 +318,11 @@ describe('the explanation', () => {
     const { summary, outcomes } = await timelineOf(yaml, { '0s': fire('A') })
       .until('5m')
       .explains('labels=alertname="A"')
-    expect(outcomes.map(({ receiver }) => receiver)).toEqual(['a', 'b'])
+    expect(outcomes.map(({ receiver, next, cause }) => [receiver, next?.event, cause])).toEqual([
+      ['a', 'notification', undefined],
+      ['b', 'escalation', undefined],
+      ['c', undefined, 'off duty'],
+    ])
     expect(summary).toMatch(/goes off duty at 2026-01-05T12:20:00\S*, before it escalates to c\./)
   })
 

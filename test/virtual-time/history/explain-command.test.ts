@@ -3,9 +3,10 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { readPastTime } from '../../../src/app/cli/read-arguments.ts'
 import { runCli } from '../../../src/app/cli/run-cli.ts'
+import { runCommand } from '../../support/run-command.ts'
 import { playTimeline, type Testbed } from '../../support/timeline/timeline-player.ts'
 import { openVirtualTestbed } from '../../support/timeline/timeline-virtual.ts'
 import { alert, at, config, defaultTimings, post, silence } from '../../support/timeline/timeline-words.ts'
@@ -111,6 +112,22 @@ test.each<[string, readonly string[], RegExp]>([
   ['no operands', [], /expected a fingerprint or matchers/],
 ])('the output of explain for %s', async (_name, args, expected) => {
   expect((await explain(...args)).output).toMatch(expected)
+})
+
+test.each([
+  ['22:30', "--at=22:30 means yesterday. For today, write:\n  --at='2026-01-06 22:30'\n"],
+  ['12:30', ''],
+])('at 13:00, --at=%s has this remark on standard error: %j', async (time, expected) => {
+  vi.useFakeTimers({ now: Date.parse('2026-01-06T12:00:00Z'), toFake: ['Date'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const { code, stdout, stderr } = await runCommand([
+    'explain',
+    `--alertmanager.url=${url}`,
+    'Down',
+    `--at=${time}`,
+    '-ojson',
+  ])
+  expect([code, stderr, JSON.parse(stdout).length]).toEqual([0, expected, 1])
 })
 
 test.each([

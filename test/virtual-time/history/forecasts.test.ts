@@ -47,6 +47,7 @@ async function start(
       }),
     explain: async (name = 'AlertA', at = ''): Promise<string> =>
       (await get(`explain?labels=alertname="${name}"${at && `&at=${iso(at)}`}`)).summary.replaceAll(' (webhook)', ''),
+    rows: async (at: string) => (await get(`explain?labels=alertname="AlertA"&at=${iso(at)}`)).outcomes,
     countdown: async () => (await get('groups')).groups[0].nextNotification,
     badge: async (name = 'AlertA') =>
       (await get('escalations')).find((each: { fingerprint: string }) => each.fingerprint === fingerprintOf(name)),
@@ -62,7 +63,7 @@ describe('a planned silence', () => {
     const server = await start({ escalate })
     await server.plan('AlertA', '12:20', '12:50')
     expect(await server.explain()).toBe(
-      'a: notified at 12:00. Next: notification at 12:50. A planned silence begins at 12:20, before it escalates to b. The escalation goes on after the silence, if the alert still fires. Its own wait then starts from zero.',
+      'a: notified at 12:00. Next: notification at 12:50. b, escalation from a: waiting: a planned silence begins before this step is due. A planned silence begins at 12:20, before it escalates to b. The escalation goes on after the silence, if the alert still fires. Its own wait then starts from zero.',
     )
     expect(await server.countdown()).toBe('12:50')
     const { next, onRequest } = await server.badge()
@@ -114,6 +115,9 @@ describe('a planned silence', () => {
     await server.plan('AlertA', '12:20', '12:50')
     const { offDutyAt, silencedAt } = await server.link()
     expect([offDutyAt, silencedAt]).toEqual(['12:15', undefined])
+    expect(await server.explain()).toContain(
+      'b, escalation from a: waiting: the route goes off duty before this step is due.',
+    )
   })
 
   test.each([
@@ -142,7 +146,7 @@ describe('at a later time', () => {
     ]
     const server = await start({ receiver: 'first', escalate: [{ after: '45m', receiver: 'second' }] }, { receivers })
     expect(await server.explain('AlertA', '13:30')).toMatch(
-      /c for first: notified at 13:00\..* b for second, escalation from first: waiting\. Next: notification at 12:45,/,
+      /c for first: notified at 13:00\..* b for second, escalation from first: due at 12:45, unless this alert is acknowledged or suppressed\./,
     )
   })
 
@@ -164,6 +168,126 @@ describe('at a later time', () => {
     await server.until('12:22')
     expect(await server.explain('AlertA', '15:00')).toMatch(expected)
   })
+})
+
+describe('the steps until a later time', () => {
+  const twoSteps = [
+    { after: '10m', receiver: 'second' },
+    { after: '30m', receiver: 'lead' },
+  ]
+  const team = (lead = {}) => ({
+    receivers: [
+      rota('second', ['b', 'c']),
+      ...['a', 'b', 'c'].map((name) => webhook(name)),
+      { ...webhook('lead'), ...lead },
+    ],
+  })
+  const listIn = (summary: string) => /By \d.*?(?= In the rota|$)/.exec(summary)?.[0]
+
+  test('include those after a silence across a handover', async () => {
+    const server = await start({ escalate: twoSteps }, team())
+    await server.until('12:35')
+    await server.silence('AlertA', 1800)
+    expect(listIn(await server.explain('AlertA', '13:50'))).toBe(
+      'By 13:50, it escalates to c for second at 13:15, and to lead at 13:35.',
+    )
+    await server.until('13:50')
+    expect(server.accepted.slice(-2)).toEqual(['4500 RECEIVER/c AlertA', '5700 RECEIVER/lead AlertA'])
+  })
+
+  test.each([
+    ['12:05', undefined],
+    ['12:10', 'By 12:10, it escalates to b for second at 12:10.'],
+    [
+      '14:30',
+      'By 14:30, it escalates to b for second at 12:10, to lead at 12:30, to c for second at 13:00, and to b for second at 14:00.',
+    ],
+  ])('as of %s include whoever comes on call for a step that is due', async (at, expected) => {
+    const server = await start({ escalate: twoSteps, repeat_interval: '20m' }, team())
+    expect(listIn(await server.explain('AlertA', at))).toBe(expected)
+  })
+
+  test('include those after an acknowledgement and a mute time', async () => {
+    const server = await start({ escalate, mute_time_intervals: ['quiet'] }, muting('14:00', '15:00'))
+    const body = { fingerprints: [fingerprintOf('AlertA')], createdBy: 'ops', endsAt: iso('12:30') }
+    await server.call('POST', '/api/tocsin/v1/acknowledgements', body)
+    expect(listIn(await server.explain('AlertA', '16:00'))).toBe(
+      'By 16:00, it escalates to b at 13:15, and to b at 15:45.',
+    )
+  })
+
+  test('count from the alert of the group that has waited longest', async () => {
+    const server = await start({ escalate, group_by: [] })
+    for (const [name, time] of [
+      ['AlertB', '12:04'],
+      ['AlertC', '12:09'],
+      ['AlertD', '12:14'],
+    ] as const) {
+      await server.until(time)
+      await server.fire(name)
+    }
+    await server.until('12:16')
+    await server.plan('AlertA', '12:20', '14:00')
+    expect(listIn(await server.explain('AlertD', '13:00'))).toMatch(/^By 13:00, it escalates to b at 12:50\./)
+    await server.until('13:00')
+    expect(server.accepted.at(-1)).toBe('3000 RECEIVER/b AlertB AlertC AlertD')
+  })
+
+  test('say that a rate limit may delay a page', async () => {
+    const server = await start({ escalate: twoSteps }, team({ rate_limit: { notifications: 1, per: '1d' } }))
+    expect(listIn(await server.explain('AlertA', '12:40'))).toBe(
+      'By 12:40, it escalates to b for second at 12:10, and to lead at 12:30. The rate limit of lead may delay its page.',
+    )
+  })
+
+  test('are ten at most', async () => {
+    const server = await start({ escalate: twoSteps }, team())
+    expect(listIn(await server.explain('AlertA', '23:30'))).toMatch(
+      /, and to b for second at 20:00\. More steps follow\.$/,
+    )
+  })
+
+  test('say so if the simulation ends first', async () => {
+    const server = await start({ escalate })
+    const time = (minutes: number) => new Date(Date.parse(iso('12:05')) + minutes * 60_000).toISOString().slice(11, 16)
+    for (let count = 0; count < 70; count++) await server.plan('AlertA', time(2 * count), time(2 * count + 1))
+    expect(await server.explain('AlertA', '20:00')).toContain('More steps may follow from 14:04 on.')
+  })
+
+  test.each([
+    ['12:10', false],
+    ['12:30', true],
+    ['13:00', false],
+  ])('as of %s, with a silence from 12:20 to 12:50, the escalation is stopped: %s', async (at, isStopped) => {
+    const server = await start({ escalate })
+    await server.plan('AlertA', '12:20', '12:50')
+    expect((await server.explain('AlertA', at)).includes('is stopped')).toBe(isStopped)
+    await server.until('12:25')
+    if (at > '12:25') expect((await server.explain('AlertA', at)).includes('is stopped')).toBe(isStopped)
+  })
+
+  test('keep the state and the next event of their rows', async () => {
+    const [, step] = await (await start({ escalate })).rows('19:00')
+    expect(step).toMatchObject({
+      state: 'waiting',
+      next: { event: 'escalation', at: '12:45' },
+      text: 'b (webhook), escalation from a: due at 12:45, unless this alert is acknowledged or suppressed.',
+    })
+  })
+})
+
+test.each([
+  ['a silence', { escalate }, true, 'suppression'],
+  ['a silence on a route without steps', {}, true, undefined],
+  ['a mute time', { escalate, mute_time_intervals: ['quiet'] }, false, 'mute time'],
+  ['the last step', { escalate }, false, undefined],
+])('after %s, the link says what stops the steps', async (_, route, isSilenced, expected) => {
+  const receivers = ['a', 'b'].map((name) => ({ ...webhook(name), acknowledge_links: true }))
+  const server = await start(route, { receivers, ...muting('12:20', '14:00') })
+  if (isSilenced) await server.silence('AlertA', 7200)
+  await server.until('13:00')
+  const { firing, next, stoppedBy } = await server.link()
+  expect([firing, next, stoppedBy]).toEqual([1, undefined, expected])
 })
 
 describe('a held alert', () => {

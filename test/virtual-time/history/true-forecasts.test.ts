@@ -11,7 +11,7 @@ const first = Number(process.env.FIRST_SEED ?? 70)
 const seeds = Number(process.env.SEEDS ?? 30)
 
 /** How many statements with a time each source must make in 100 seeds, so that saying nothing cannot pass. */
-const leastTimed = { explain: 150, 'explain --at': 280, countdown: 100, badge: 15, link: 15 }
+const leastTimed = { explain: 150, 'explain --at': 280, 'list of steps': 100, countdown: 100, badge: 15, link: 15 }
 
 test('statements about the future come true', { timeout: minute + seeds * second }, async () => {
   const results = []

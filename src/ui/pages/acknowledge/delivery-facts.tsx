@@ -58,12 +58,13 @@ function Failures({ outcomes }: { readonly outcomes: readonly WireOutcome[] }) {
   )
 }
 
-interface NextStepProps extends Pick<WireLinkedGroup, 'next' | 'offDutyAt' | 'silencedAt' | 'unacknowledged'> {
+interface NextStepProps
+  extends Pick<WireLinkedGroup, 'next' | 'offDutyAt' | 'silencedAt' | 'stoppedBy' | 'unacknowledged'> {
   /** Whether it is not known yet if another shift follows. */
   readonly isPending: boolean
 }
 
-function NextStep({ next, offDutyAt, silencedAt, unacknowledged, isPending }: NextStepProps) {
+function NextStep({ next, offDutyAt, silencedAt, stoppedBy, unacknowledged, isPending }: NextStepProps) {
   if (next?.at !== undefined) return <ReceiverAt receiver={rotaLabel(next.receiver, next.onCall)} at={next.at} />
   if (isPending) return '…'
   if (unacknowledged.length === 0) return t`none, because the alerts are acknowledged`
@@ -73,12 +74,14 @@ function NextStep({ next, offDutyAt, silencedAt, unacknowledged, isPending }: Ne
         none before a planned silence begins at <ShortTime at={silencedAt} />
       </Trans>
     )
-  if (offDutyAt === undefined) return t`none`
-  return (
-    <Trans>
-      none before this route goes off duty at <ShortTime at={offDutyAt} />
-    </Trans>
-  )
+  if (offDutyAt !== undefined)
+    return (
+      <Trans>
+        none before this route goes off duty at <ShortTime at={offDutyAt} />
+      </Trans>
+    )
+  if (stoppedBy === 'suppression') return t`none while the alerts are silenced or inhibited`
+  return stoppedBy === 'mute time' ? t`none while this route is muted` : t`none`
 }
 
 function ReceiverAt({ receiver, at }: TimedReceiver) {

@@ -76,7 +76,12 @@ function RouteNode({ route, parent, depth, live }: RouteNodeProps) {
           <small className="quiet">
             {receiver?.text}
             {receiver?.isFailing && <Failing />}
-            {isNotified && <span className="visually-hidden"> {t`notified`}</span>}
+            {isNotified && (
+              <span className="visually-hidden">
+                {' '}
+                {t({ message: 'notified', context: 'a route that would be notified' })}
+              </span>
+            )}
           </small>
         </span>
         <span className={classes.options}>

@@ -2,7 +2,7 @@
 // in `(db-1|db-2)(\.dc\.example)?(:[0-9]+)?|web-1([.:].+)?`. The functions are pure.
 
 import { isSameHost, parseHostAddress } from '../labels/host-address.ts'
-import { machineNames } from '../labels/naming-labels.ts'
+import { machineNames } from '../labels/label-ranks.ts'
 import { Matcher } from './matcher.ts'
 import { matcherForValues, quoteRegexp } from './matcher-sets.ts'
 

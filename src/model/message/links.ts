@@ -3,8 +3,8 @@
 import { quoteMeta } from '../../formats/go/text/quote-meta.ts'
 import type { Alert } from '../alert.ts'
 import { byImportance, compareLabels } from '../labels/distinguishing-labels.ts'
+import { isExporterLabel } from '../labels/label-ranks.ts'
 import { alertNameLabel, commonTo, LabelSet } from '../labels/label-set.ts'
-import { isExporterLabel } from '../labels/naming-labels.ts'
 
 /** Its text is Tocsin's own, and its URL has no blanks, quotes or angle brackets. */
 export interface Link {

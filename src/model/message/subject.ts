@@ -3,8 +3,9 @@
 
 import type { Alert } from '../alert.ts'
 import { isIdentifying } from '../labels/distinguishing-labels.ts'
+import { placeNames } from '../labels/label-ranks.ts'
 import { alertNameLabel, LabelSet } from '../labels/label-set.ts'
-import { type NamingLabels, namingLabels, placeNames } from '../labels/naming-labels.ts'
+import { type NamingLabels, namingLabels } from '../labels/naming-labels.ts'
 import { isInternal } from './annotation-texts.ts'
 
 /** A longer subject may be cut, so the list of labels repeats what it says. */

@@ -2,7 +2,8 @@
 // the rest.
 
 import { isIdentifying, isMinor } from '../../model/labels/distinguishing-labels.ts'
-import { isExporterLabel, type NamingLabels, namingLabels, placeNames } from '../../model/labels/naming-labels.ts'
+import { isExporterLabel, placeNames } from '../../model/labels/label-ranks.ts'
+import { type NamingLabels, namingLabels } from '../../model/labels/naming-labels.ts'
 import { shortenValues } from '../../model/labels/shorten-values.ts'
 import { cached } from '../cached.ts'
 import { type Label, type Labels, labelOf, namedValues, sharedLabels, summaryOf } from '../filter/labels.ts'

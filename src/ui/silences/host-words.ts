@@ -1,7 +1,7 @@
 // Describes values, and lists of hosts without their patterns. The functions are pure.
 
 import { t } from '@lingui/core/macro'
-import { machineNames } from '../../model/labels/naming-labels.ts'
+import { machineNames } from '../../model/labels/label-ranks.ts'
 import { type ListedHost, readHostList } from '../../model/matchers/host-list.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import { matcherText } from '../../model/matchers/typed-matchers.ts'

@@ -2,13 +2,9 @@
 
 import { goQuote } from '../../../formats/go/text/quote.ts'
 import { isMinor } from '../../../model/labels/distinguishing-labels.ts'
+import { isExporterLabel } from '../../../model/labels/label-ranks.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
-import {
-  type Described,
-  isExporterLabel,
-  type NamingLabels,
-  namingLabels,
-} from '../../../model/labels/naming-labels.ts'
+import { type Described, type NamingLabels, namingLabels } from '../../../model/labels/naming-labels.ts'
 import { severityOf } from '../../../model/severity.ts'
 import { styled } from './terminal.ts'
 

@@ -2,7 +2,7 @@
 // alerts of `db-7.dc.example:9100`. The function is pure.
 
 import { parseHostAddress } from '../../../model/labels/host-address.ts'
-import { machineNames } from '../../../model/labels/naming-labels.ts'
+import { machineNames } from '../../../model/labels/label-ranks.ts'
 import {
   exactValue,
   hostListMatcher,

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { memo } from 'react'
 import type { WireAcknowledgement } from '../../../../features/acknowledgements/schema.ts'
-import { placeNames } from '../../../../model/labels/naming-labels.ts'
+import { placeNames } from '../../../../model/labels/label-ranks.ts'
 import { LabelButtons } from '../../../alerts/label-buttons.tsx'
 import type { LabelStyles } from '../../../alerts/label-styles.ts'
 import { TextAndTags } from '../../../alerts/line-labels.tsx'

@@ -3,7 +3,7 @@
 import type { WireGroups } from '../../../../api/tocsin/schema.ts'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
 import { isMinor } from '../../../../model/labels/distinguishing-labels.ts'
-import { placeNames } from '../../../../model/labels/naming-labels.ts'
+import { placeNames } from '../../../../model/labels/label-ranks.ts'
 import { matchersOf } from '../../../filter/chip.ts'
 import { type Labels, sharedLabels } from '../../../filter/labels.ts'
 import type { SearchParams } from '../../../url-search.ts'

@@ -5,7 +5,7 @@ import { causeText, historyText, reasonText } from '../../../../features/history
 import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { pathOfKey } from '../../../../model/delivery-path.ts'
 import { targetLabel } from '../../../../model/integration-name.ts'
-import { mentions, placeNames } from '../../../../model/labels/naming-labels.ts'
+import { mentions, placeNames } from '../../../../model/labels/label-ranks.ts'
 import { minute } from '../../../../model/time/instant.ts'
 import type { LineLabel } from '../../../alerts/alert-comparison.ts'
 import { type AlertSubject, subjectOfAlerts, worded } from '../../../alerts/alert-subject.ts'

@@ -37,7 +37,7 @@ KubePodCrashLooping  2 warning  namespace=checkout cluster=demo
 
 If the server does not list its acknowledgements within three seconds, they are not marked.
 
-You can paste these labels into \`silence add\`, \`ack\` or \`explain\`. \`alert\` shows only the labels that name an alert or tell it from the others. \`ack\` and \`history\` leave out an exporter's own pod, and minor labels such as \`uid\`. \`-o extended\` has all labels. In \`history\`, an indented entry is about the same alert as the one above it.
+You can paste these labels into \`silence add\`, \`ack\` or \`explain\`. The choice is a guess, and **a silence with the printed labels covers any alert that has them.** \`alert\` shows only the labels that name an alert or tell it from the others. \`ack\` and \`history\` leave out an exporter's own pod, and minor labels such as \`uid\`. \`-o extended\` shows all labels. In \`history\`, an indented entry is about the same alert as the one above it.
 
 Times are local. With a \`date.format\`, from the flag or a file, \`alert\` and \`silence\` print times as amtool does, usually in UTC.
 

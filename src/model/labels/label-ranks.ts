@@ -50,7 +50,9 @@ function endsBetweenWords(piece: string, index: number, pieces: readonly string[
  * the pod that was scraped, which has the name of its job. Many rules name them in every text.
  */
 export function isExporterLabel(name: string, labels: Pick<NamedValues, 'get'>): boolean {
-  const job = labels.get('job')
+  const service = labels.get('service')
+  // `CPUThrottlingHigh` drops `job`, and keeps the kubelet's service. Any other service may be the team's own label.
+  const job = labels.get('job') || (service.endsWith('kubelet') ? service : '')
   // A rule that drops the address has chosen its labels, so `KubePodNotReady{pod="pg-exporter-0"}` is about that pod.
   // With `job` and `node`, the address was only renamed.
   const lacksAddress = (job === '' ? ['instance'] : machineNames).every((each) => labels.get(each) === '')

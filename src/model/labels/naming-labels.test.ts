@@ -81,6 +81,18 @@ const usualAlerts: readonly Row[] = [
     'persistentvolumeclaim in namespace',
   ],
   ['CPUThrottlingHigh', `${throttled} pod=api-0 container=api`, '', 'pod in namespace'],
+  [
+    'CPUThrottlingHigh of an exporter',
+    `${throttled} pod=stack-node-exporter-x7k2p container=node-exporter`,
+    '',
+    'pod in namespace',
+  ],
+  [
+    "an exporter's alert with the team's service",
+    'instance=10.0.0.7:9187 pod=pg-exporter-0 container=exporter service=billing',
+    '',
+    'instance',
+  ],
   ['TargetDown', 'job=node-exporter namespace=monitoring service=stack-node-exporter', '', 'service'],
   ['Watchdog', 'severity=none', '', ''],
   ['NodeFilesystemAlmostOutOfSpace', `${nodeExporter} device=/dev/sda1 fstype=ext4 mountpoint=/`, '', 'instance'],

@@ -10,6 +10,7 @@ import type { EscalatingGroup } from '../escalation/escalating-group.ts'
 import type { WaitPeriod } from '../escalation/forecast-waits.ts'
 import { hasBegunAgain, type Progress } from '../escalation/progress.ts'
 import type { Step } from '../escalation/steps.ts'
+import { resumedSince } from '../escalation/wait.ts'
 import type { FlushContext } from '../flush/flush-context.ts'
 import { Forecaster } from './forecast.ts'
 import { flushesOf } from './group-forecast.ts'
@@ -69,7 +70,9 @@ export function forecastSteps(
     if (hasBegunAgain(before, progress)) states = states.map(({ step }) => ({ step, isReached: false }))
     for (const state of states) pages.push(...advance(state, period, limits, context))
     if (to > limits.until) {
-      const left = states.filter(({ isReached }) => !isReached || progress?.answer !== undefined)
+      // After an answer or a long pause, the wait begins again, and also passes the steps that it has reached.
+      const isContinued = progress && resumedSince(progress, to, group.route.groupInterval) !== undefined
+      const left = states.filter(({ isReached }) => !isReached || !isContinued)
       return { pages, ...(progress && since === undefined && { stoppedBefore: left.map(({ step }) => step) }) }
     }
     before = progress

@@ -36,7 +36,10 @@ export function explainEscalation(labels: LabelSet, at: Instant, needs: Needs): 
     const forecast = forecasts.get(route)
     if (steps.length === 0) return []
     if (group && state?.since !== undefined)
-      return [...caveats(state, group.waits), ...stoppedText(route, forecast?.stoppedBefore)]
+      return [
+        ...caveats(state, group.waits, { isListed: !!forecast?.pages.length }),
+        ...stoppedText(route, forecast?.stoppedBefore),
+      ]
     if (forecast && (state || forecast.pages.length > 0)) return stoppedText(route, forecast.stoppedBefore)
     if (state === undefined) {
       const since = group && resumedSince(group.waits.wait, clock.now(), route.groupInterval)
@@ -109,7 +112,12 @@ function beforeWaitText(steps: readonly Step[], { receiver }: Route, waited: Dur
   return `Its group ${state}. Unless acknowledged, it escalates along with that group, possibly at once. At the latest, it escalates ${own}.`
 }
 
-function caveats(state: EscalatingAlert & ComingSteps, waits: GroupWaits): readonly string[] {
+/** @param options.isListed whether another sentence lists the coming steps, and so says how the escalation goes on */
+function caveats(
+  state: EscalatingAlert & ComingSteps,
+  waits: GroupWaits,
+  { isListed }: { readonly isListed: boolean },
+): readonly string[] {
   const { alert, from, coming, offDutyAt, silencedAt } = state
   const { timed = [], cut = [] } = Object.groupBy(coming, ({ at }) => (at === undefined ? 'cut' : 'timed'))
   const sentences: string[] = []
@@ -118,13 +126,21 @@ function caveats(state: EscalatingAlert & ComingSteps, waits: GroupWaits): reado
       `Its group has waited longer at ${from}, so a response to another alert in the group may delay the steps.`,
     )
   const missed = listed(cut.map(({ receiver }) => receiver))
+  const stops = (cause: string, afterwards: string): string =>
+    `${cause}, before it escalates ${missed}.${isListed ? '' : ` ${afterwards}`}`
   if (silencedAt !== undefined)
     sentences.push(
-      `A planned silence begins at ${isoTime(silencedAt)}, before it escalates ${missed}. The escalation goes on after the silence, if the alert still fires. Its own wait then starts from zero.`,
+      stops(
+        `A planned silence begins at ${isoTime(silencedAt)}`,
+        'The escalation goes on after the silence, if the alert still fires. Its own wait then starts from zero.',
+      ),
     )
   if (offDutyAt !== undefined)
     sentences.push(
-      `The route to ${from} goes off duty at ${isoTime(offDutyAt)}, before it escalates ${missed}. A route that takes over then starts its own steps.`,
+      stops(
+        `The route to ${from} goes off duty at ${isoTime(offDutyAt)}`,
+        'A route that takes over then starts its own steps.',
+      ),
     )
   return sentences
 }

@@ -41,7 +41,7 @@ export interface RowContext {
 /** Returns a row in one line, such as `payments (slack): notified at …. Next: repetition at ….` */
 export function outcomeText(outcome: Outcome, context: RowContext): string {
   const { target, state, details, next } = plainCells(outcome, context)
-  if (isEarlierStep(outcome, context)) return `${target}: ${[state, ...details].join(' ')}.`
+  if (isEarlierStep(outcome, context)) return `${target}: ${[state, ...details].join(', ')}.`
   const isLasting = outcome.state === 'sending' || outcome.state === 'suppressed'
   const time =
     outcome.at === undefined || outcome.state === 'not notified' ? '' : ` ${isLasting ? 'since' : 'at'} ${outcome.at}`
@@ -54,7 +54,7 @@ export function plainCells(outcome: Outcome, context: RowContext): OutcomeCells 
   const cells = outcomeCells(outcome, context.file)
   if (isEarlierStep(outcome, context)) {
     const details = ['unless this alert is acknowledged or suppressed']
-    return { ...cells, state: `due at ${outcome.next?.at},`, details, next: '' }
+    return { ...cells, state: `due at ${outcome.next?.at}`, details, next: '' }
   }
   return silences?.length === by.length
     ? { ...cells, details: cells.details.toSpliced(1, 0, `silence ${by.join(', ')}`) }

@@ -266,6 +266,19 @@ describe('the steps until a later time', () => {
     if (at > '12:25') expect((await server.explain('AlertA', at)).includes('is stopped')).toBe(isStopped)
   })
 
+  test.each([
+    ['a long mute time', '14:00', 'to second after 10m, and to lead after 30m'],
+    ['a short one', '12:23', 'to lead after 30m'],
+  ])('during %s, the stopped escalation has the steps that follow', async (_, until, expected) => {
+    const server = await start(
+      { escalate: twoSteps, mute_time_intervals: ['quiet'] },
+      { ...team(), ...muting('12:20', until) },
+    )
+    const summary = await server.explain('AlertA', '12:22')
+    expect(summary).toContain(`nor suppressed, it escalates ${expected} at the latest.`)
+    expect(summary).not.toContain('takes over')
+  })
+
   test('keep the state and the next event of their rows', async () => {
     const [, step] = await (await start({ escalate })).rows('19:00')
     expect(step).toMatchObject({

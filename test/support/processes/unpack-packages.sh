@@ -3,6 +3,7 @@
 #
 #   unpack-packages.sh DIRECTORY SUITE PACKAGE...
 #
+# With DEPENDENCIES set to a regular expression, also unpacks those of their dependencies whose names match it.
 # Creates DIRECTORY. If it exists already, there is nothing to do. Fails with the reason on standard error.
 set -euo pipefail
 directory=$(realpath --canonicalize-missing "$1") suite=$2
@@ -33,6 +34,12 @@ apt=(apt-get -qq -o Dir::Etc::sourcelist="$work/sources.list" -o Dir::Etc::sourc
   -o Dir::State::Lists="$work/lists" -o Dir::Cache="$work/cache" -o APT::Sandbox::User="$(id -un)"
   -o Acquire::Languages=none -o Acquire::Retries=3 -o APT::Update::Error-Mode=any)
 "${apt[@]}" update >&2 </dev/null || fail "apt's mirror did not give the list of packages"
+if [[ -n ${DEPENDENCIES-} ]]; then
+  # With an empty list of installed packages, apt plans to install all dependencies.
+  plan=$("${apt[@]}" -o Dir::State::status=/dev/null --simulate --no-install-recommends install "$@") || fail 'apt cannot resolve their dependencies'
+  mapfile -t names < <(sed -nE 's/^Inst ([^ ]+).*/\1/p' <<<"$plan" | grep -E "$DEPENDENCIES")
+  set -- "${names[@]}"
+fi
 (cd "$work" && "${apt[@]}" download "$@" >&2 </dev/null) || fail "apt's mirror did not give the packages"
 for package in "$work"/*.deb; do dpkg-deb --extract "$package" "$work/root"; done
 mv "$work/root" "$directory"

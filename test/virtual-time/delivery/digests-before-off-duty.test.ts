@@ -158,6 +158,23 @@ describe('a rota', () => {
     expect(await messagesAboutB({ members: 'ab', ...setup }, steps)).toContain('2h59m /a digest B')
   })
 
+  test('sends the digest before a mute time that ends in the last minute of the shift', async () => {
+    // The override makes the shift end at 13:00:30.
+    const body = {
+      receiver: 'a',
+      by: 'b',
+      startsAt: '2026-01-05T13:00:30Z',
+      endsAt: '2026-01-06T00:00:00Z',
+      createdBy: 'b',
+    }
+    const steps = {
+      '5m': { call: { method: 'POST', path: '/api/tocsin/v1/overrides', body } },
+      '10m': fire('B'),
+    } as const
+    const setup = { members: 'ab', every: '1d', per: '2h', muted: ['12:50-13:00'] }
+    expect(await messagesAboutB(setup, steps, '1h')).toEqual(['49m /a digest B'])
+  })
+
   test('passes an alert that is held in the last minute on to the next member', async () => {
     expect(await messagesAboutB({ members: 'ab' }, { '58m40s': fire('B') }, '2h')).toEqual(['1h59m /b digest B'])
   })

@@ -179,7 +179,8 @@ class Judge {
       return `${row.receiver} was notified`
     if (row.cause === 'unconfirmed')
       return this.#views(this.#time - this.#lag, this.#time).some(isUnconfirmed) ? undefined : 'it was confirmed'
-    const isUntried = row.cause === 'ended too soon' || (row.state === 'waiting' && row.next === undefined)
+    // A step whose wait is going to stop has a cause in place of a time. It may have been paged in an earlier wait.
+    const isUntried = row.cause === 'ended too soon' || (row.state === 'waiting' && !row.next && !row.cause)
     if (!isUntried || row.fallbackFor !== undefined) return undefined
     // Exception 38: the flushes and attempts are in a history that is gone.
     if (this.#evidence.hasLostDisk(from, this.#asked.askedAt)) return undefined

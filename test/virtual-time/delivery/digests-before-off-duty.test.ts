@@ -83,6 +83,12 @@ describe('a route with a mute time', () => {
     expect(await messagesAboutB({ muted: ['12:50-12:55', '13:00-13:10'] }, steps)).toEqual(['59m /a digest -B'])
   })
 
+  test('gets an alert that returns while its resolution is held', async () => {
+    const steps = { '0s': fire('B1', 'B2'), '10m': post(resolved('B2')), '20m': fire('B2') }
+    const lines = await messagesAboutB({ muted: evening, route: { group_by: [] } }, steps)
+    expect(lines).toEqual(['30s /a B1 B2', '49m /a digest B1 B2'])
+  })
+
   test('gets the digest after a crash', async () => {
     const steps = { '10m': fire('B'), '20m': crash(), '21m': fire('A', 'B') }
     expect(await messagesAboutB({ muted: evening }, steps)).toEqual(['49m /a digest B'])

@@ -4,7 +4,7 @@ import { isResolvedAt } from '../../../model/alert.ts'
 import type { Notification, NotificationReason } from '../../../model/notification.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
 import type { NotificationUpdate } from '../deduplication/notification-update.ts'
-import { awaitsFirstAttempt, type DeliveryStatus, firingMessage } from '../delivery-status.ts'
+import { awaitsFirstAttempt, type DeliveryStatus, firingMessage, isOpen } from '../delivery-status.ts'
 
 export type Admission =
   /** The notification is sent, and does not count towards the limit of the window. */
@@ -56,10 +56,13 @@ export function admissionOf(update: Update, notification: Limited, window: Windo
   return earlier !== undefined && hasUnsentAlert(update, notification, window) ? { ...held, dueAt: earlier } : held
 }
 
-/** Whether the integration lacks one of the firing alerts. Reminders and resolutions are worth no extra digest. */
+/**
+ * Whether the integration lacks one of the firing alerts. Reminders and resolutions are worth no extra digest. An alert
+ * that returns while its resolution is held is a new outage, which the integration lacks too.
+ */
 function hasUnsentAlert({ alerts }: Update, { now }: Limited, window: WindowFacts): boolean {
-  const earlier = window.statuses().map(firingMessage)
-  return alerts.some((alert, index) => !isResolvedAt(alert, now) && earlier[index] === undefined)
+  const isSent = window.statuses().map((status) => isOpen(status) && firingMessage(status) !== undefined)
+  return alerts.some((alert, index) => !isResolvedAt(alert, now) && !isSent[index])
 }
 
 /**

@@ -28,13 +28,14 @@ export function lastMinuteOnDuty(
     const end = times.findLast((at) => at - digestLead > now && isActive(at - 1) && isActive(at - digestLead))
     return end && end - digestLead
   }
-  const beforeMute = isActive(dueAt) ? undefined : lastMinuteBefore(dueAt)
-  const { rota } = path
-  if (rota === undefined) return beforeMute
   // A fallback stands in for a member only while that member is on call.
   const member = fallbackFor(path) ?? receiver
-  const isOnCall = (at: Instant): boolean => rotas.dutyAt(rota.name, at)?.receiver === member
-  if (isOnCall(dueAt) && isOnCall(beforeMute ?? dueAt)) return beforeMute
-  const shift = rotas.dutyAt(rota.name, now)
+  const dutyAt = (at: Instant) => path.rota && rotas.dutyAt(path.rota.name, at)
+  const isOnCall = (at: Instant): boolean => path.rota === undefined || dutyAt(at)?.receiver === member
+  if (isOnCall(dueAt)) {
+    const beforeMute = isActive(dueAt) ? undefined : lastMinuteBefore(dueAt)
+    if (beforeMute === undefined || isOnCall(beforeMute)) return beforeMute
+  }
+  const shift = dutyAt(now)
   return shift?.receiver === member ? lastMinuteBefore(Math.min(shift.endsAt, dueAt)) : undefined
 }

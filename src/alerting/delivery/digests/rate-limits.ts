@@ -16,7 +16,12 @@ import { decoderOf } from '../../../platform/records/stored-fields.ts'
 import { withHold } from '../../notification-log/last-notification.ts'
 import type { NotificationUpdate } from '../deduplication/notification-update.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
-import { type DeliveryStatuses, type DeliveryStatusesOptions, firingMessage } from '../delivery-status.ts'
+import {
+  type DeliveryStatus,
+  type DeliveryStatuses,
+  type DeliveryStatusesOptions,
+  firingMessage,
+} from '../delivery-status.ts'
 import { digestEnvelope, type Envelope } from '../outbox/outbox-entry.ts'
 import type { QueuedEntry, QueuedNotices } from '../outbox/queued-notices.ts'
 import { admissionOf, windowEnd } from './admission.ts'
@@ -44,6 +49,8 @@ interface Placement {
   readonly key: string
   readonly counted: CountedNotification
   readonly digest: Envelope | undefined
+  /** Returns the delivery statuses of the update's alerts, which are looked up only once. */
+  readonly statuses: () => readonly DeliveryStatus[]
 }
 
 /** The rate limits of all receivers. */
@@ -93,17 +100,16 @@ export class RateLimits {
     integration: IntegrationRef,
   ): Promise<DeliveryData | undefined> | undefined {
     if (!this.#limits.has(integration.receiver)) return undefined
-    const { clock, bus, queue, statuses, notificationLog } = this.#options
+    const { clock, bus, queue, notificationLog } = this.#options
     const placement = this.#placementOf(update, { ...notification, now: clock.now() }, integration)
     if (placement === undefined) return undefined
-    const { digest: envelope, key, counted } = placement
+    const { digest: envelope, key, counted, statuses } = placement
     if (envelope === undefined) return void this.#counted.set(key, counted, { expiresAt: counted.dueAt })
     const { dueAt } = envelope
     const { alerts, reason, previous, hasIncident } = update
     const { groupKey, path } = notification
     bus.emit({ type: 'notification held', integration, groupKey, alerts, reason, until: dueAt })
-    const deliveryStatusOf = statuses.of(groupKey, integration)
-    const earlier = alerts.map(({ labels }) => firingMessage(deliveryStatusOf(labels)))
+    const earlier = statuses().map(firingMessage)
     const last = notificationLog.last(groupKey, integration)
     const entries = alerts.map((alert, index) =>
       path.kind === 'notice'
@@ -140,16 +146,19 @@ export class RateLimits {
     const { groupKey, now } = notification
     const { groupKey: name, dueAt: end } = digestEnvelope(integration, windowEnd(limit.per, now))
     const key = hash('sha256', `${name}${groupKey} ${update.lastNotified}`, 'base64url')
+    let known: readonly DeliveryStatus[] | undefined
+    const statuses = (): readonly DeliveryStatus[] =>
+      (known ??= update.alerts.map(({ labels }) => labels).map(this.#options.statuses.of(groupKey, integration)))
     const admission = admissionOf(update, notification, {
       per: limit.per,
       isFull: (this.#windows.get(name)?.count ?? 0) >= limit.notifications,
       isCounted: this.#counted.get(key) !== undefined,
-      statuses: () => update.alerts.map(({ labels }) => labels).map(this.#options.statuses.of(groupKey, integration)),
+      statuses,
       lastMinuteOnDuty: (dueAt) => this.#options.currentState.lastMinuteOnDuty(notification, dueAt),
     })
     if (admission.kind === 'free') return undefined
     const digest = admission.kind === 'held' ? this.#unsentDigest(integration, admission.dueAt) : undefined
-    return { key, counted: { groupKey: name, dueAt: end }, digest }
+    return { key, counted: { groupKey: name, dueAt: end }, digest, statuses }
   }
 
   /**

@@ -48,8 +48,8 @@ export interface View {
 
 /**
  * `sinceDips` is `since` if short gaps do not count. `order` also orders the facts of one millisecond. `confirmedAt` is
- * when the alert was last posted while it was unconfirmed, or began while posts were rejected. `endedAt` is when its
- * resolution first arrived, or 0.
+ * when the alert was last posted while it was unconfirmed, or began while posts were rejected. `endedAt` is when a
+ * resolution arrived while it was firing, or 0.
  */
 type KnownFact = Fact & Readonly<Record<'at' | 'order' | 'since' | 'sinceDips' | 'confirmedAt' | 'endedAt', number>>
 
@@ -300,7 +300,8 @@ function learn(
       ? known.sinceDips
       : fact.at
   const waitsForCause = since === fact.at && fact.at <= Math.max((known && extended.get(known)) ?? 0, rejectingUntil)
-  const endedAt = fact.until <= fact.at ? known?.endedAt || fact.at : 0
+  const wasFiring = known !== undefined && (extended.get(known) ?? known.until) > fact.at
+  const endedAt = fact.until > fact.at ? 0 : wasFiring ? fact.at : (known?.endedAt ?? 0)
   facts.set(key, {
     ...fact,
     since,

@@ -26,13 +26,15 @@ const comparisons: readonly Comparison[] = [
 
 const measuredNumber = /\d[\d,.]*(?= (?:MiB|s\b|秒))/g
 
+const measuredVersion = /(?<=Tocsin )\d+\.\d+\.\d+/
+
 /** Rounds a measured value for the READMEs, which give times in seconds: 98.7 ms with one digit is `0.1`. */
 export function roundedFigure(value: number, unit: string, digits: number): string {
   return figure(Number((unit === 'ms' ? value / 1000 : value).toPrecision(digits)))
 }
 
 /** Throws an Error if the run lacks a figure, or a README has no place for it. */
-export function writeReadmes({ scenarios }: BenchResult): void {
+export function writeReadmes({ scenarios, circumstances }: BenchResult): void {
   const figures = comparisons.flatMap(({ scenario, title, digits }) => {
     const found = scenarios.find(({ name }) => name === scenario)?.measures.find((each) => title.test(each.title))
     if (found === undefined) throw new Error(`no figure for ${scenario} and ${title}`)
@@ -42,23 +44,25 @@ export function writeReadmes({ scenarios }: BenchResult): void {
   const read = (name: string): string => readFileSync(join(project, name), 'utf8')
   const marker = (text: string): string => markerOf(performanceSection(text))
   const before = read('README.md')
-  const english = withFigures(before, figures)
-  const chinese = withFigures(read('README.zh-CN.md'), figures).replace(marker(before), marker(english))
+  const english = withFigures(before, figures, circumstances.tocsin)
+  const chinese = withFigures(read('README.zh-CN.md'), figures, circumstances.tocsin)
   writeFileSync(join(project, 'README.md'), english)
-  writeFileSync(join(project, 'README.zh-CN.md'), chinese)
+  writeFileSync(join(project, 'README.zh-CN.md'), chinese.replace(marker(before), marker(english)))
 }
 
 /**
  * Replaces the sizes and times in a README's section on performance, in order, and keeps its wording.
+ * @param version the version of Tocsin that was measured, which replaces the one in that section
  * @throws if the section has more or fewer of them than `figures`
  */
-export function withFigures(readme: string, figures: readonly string[]): string {
+export function withFigures(readme: string, figures: readonly string[], version: string): string {
   const section = performanceSection(readme)
   const count = section.match(measuredNumber)?.length ?? 0
   if (count !== figures.length)
     throw new Error(`a README has ${count} performance figures, but the benchmark writes ${figures.length}`)
   const remaining = [...figures]
-  return readme.replace(section, () => section.replace(measuredNumber, (old) => remaining.shift() ?? old))
+  const updated = section.replace(measuredNumber, (old) => remaining.shift() ?? old).replace(measuredVersion, version)
+  return readme.replace(section, () => updated)
 }
 
 function performanceSection(readme: string): string {

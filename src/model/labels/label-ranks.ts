@@ -21,7 +21,20 @@ export const diskNames: readonly string[] = ['mountpoint', 'device', 'volume']
 export const regionNames: readonly string[] = ['zone', 'site', 'datacenter', 'dc', 'region']
 
 /** A lower rank says more. */
-export const Rank = { named: 0, known: 1, part: 2, unknown: 3, exporters: 4, minor: 5 } as const
+export const Rank = {
+  /** The alert's text has the value: `datname=orders` in "orders has deadlocks". */
+  named: 0,
+  /** The label usually names an object: `pod`, `instance`. */
+  known: 1,
+  /** It says little without the host: `container`, `mountpoint`. */
+  part: 2,
+  /** Any other label: `team`. */
+  unknown: 3,
+  /** It is about whatever has measured the problem: `pod=node-exporter-x7k2p`. */
+  exporters: 4,
+  /** It means nothing to a reader: `uid`. */
+  minor: 5,
+} as const
 
 /** @param text the alert's own sentences */
 export function rankOf(name: string, labels: NamedValues, text: string): number {
@@ -60,6 +73,7 @@ export function isExporterLabel(name: string, labels: Pick<NamedValues, 'get'>):
   const hasScrapeLabels = ['pod', 'container', 'service'].every((each) => labels.get(each) !== '')
   if (lacksAddress && !hasScrapeLabels) return name === 'job' && job.includes('kube-state-metrics')
   const pod = labels.get('pod')
+  // `pod=pg-exporter-0` was scraped if the job is `pg-exporter` or is missing, but not if it is `kubelet`.
   const isOwn = (value: string): boolean =>
     /exporter|kube-state-metrics/.test(value) && value.replaceAll('_', '-').includes(job.replaceAll('_', '-'))
   // An exporter's address is that of what it measures, unless it reports on a whole cluster. Any other pod says more

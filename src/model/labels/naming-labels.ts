@@ -1,5 +1,5 @@
 // Chooses the labels that name an alert, for messages and the web page alike. Ranks the labels, and applies the rules
-// in naming-rules.ts. The functions are pure.
+// in naming-rules.ts. `nameAlerts` (../message/subject.ts) turns the result into words. The functions are pure.
 
 import { sentenceNames } from '../annotation-names.ts'
 import { byImportance, type NamedValues } from './distinguishing-labels.ts'

@@ -26,7 +26,7 @@ export interface Evidence {
 
 /** The labels that the rules have chosen so far. */
 export interface Choice {
-  /** What the alerts are on. */
+  /** What the alerts are on: a machine, or another object such as a pod or a queue. */
   readonly host: readonly string[]
   /** Where they are. */
   readonly places: readonly string[]

@@ -1,6 +1,6 @@
 // Measures Tocsin as built beside the real Alertmanager, over HTTP, in one run:
 //
-//   npm run bench                                 every scenario, in about 90 minutes
+//   npm run bench                                 every scenario, in 60 to 90 minutes
 //   npm run bench -- ingest reads --rounds 5      the scenarios whose names begin with these words
 //   npm run bench -- --short                      small sizes and one round, to check the benchmark itself
 //   npm run bench -- hostile                      attacks, and how long each server keeps its other clients waiting

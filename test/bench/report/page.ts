@@ -199,5 +199,5 @@ ${figure(memory / 2 ** 30)} GiB, under ${system.split(' ')[0]}. \`npm run bench 
 
 The servers are measured over HTTP, in turn (except in \`day\`), with their defaults, the same configuration and the same requests. The load, the server and the webhook share the cores.
 An alert has 12 labels and 3 annotations, about 850 bytes. Each round uses a new process and data directory, and checks that the work was done.
-Each figure is the median of up to ${Math.max(...scenarios.map(({ rounds }) => rounds))} rounds, followed by the lowest and the highest. On a virtual machine, host load changes timings by a factor of up to two.`
+Each figure is the median of up to ${Math.max(...scenarios.map(({ rounds }) => rounds))} rounds, followed by the lowest and the highest. On a virtual machine, host load changes timings by a factor of up to two, and another processor by more. So compare the two servers within one run.`
 }

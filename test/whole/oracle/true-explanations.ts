@@ -180,7 +180,8 @@ class Judge {
     if (row.cause === 'unconfirmed')
       return this.#views(this.#time - this.#lag, this.#time).some(isUnconfirmed) ? undefined : 'it was confirmed'
     // A step whose wait is going to stop has a cause in place of a time. It may have been paged in an earlier wait.
-    const isUntried = row.cause === 'ended too soon' || (row.state === 'waiting' && !row.next && !row.cause)
+    const willStop = row.cause === 'planned silence' || row.cause === 'off duty'
+    const isUntried = row.cause === 'ended too soon' || (row.state === 'waiting' && !row.next && !willStop)
     if (!isUntried || row.fallbackFor !== undefined) return undefined
     // Exception 38: the flushes and attempts are in a history that is gone.
     if (this.#evidence.hasLostDisk(from, this.#asked.askedAt)) return undefined

@@ -70,6 +70,6 @@ function endsInRange(
   now: Instant,
 ): boolean {
   const end = Date.parse(endsAt)
-  const distance = expired ? now - end : end - now
-  return distance >= 0 && (within <= 0 || distance <= within)
+  const hasEnded = end <= now
+  return hasEnded === expired && (within <= 0 || Math.abs(end - now) <= within)
 }

@@ -107,6 +107,15 @@ export class AlertClient {
       .map(describe)
   }
 
+  /** Stops waiting for the resolutions of the chosen alerts. Returns how many were still missing. */
+  giveUpResolutions(isChosen: (labels: ClientAlert['labels']) => boolean): number {
+    const chosen = [...this.#alerts.values()].filter(
+      ({ labels, status, isNotified }) => status === 'resolved' && !isNotified && isChosen(labels),
+    )
+    for (const { labels } of chosen) this.#alerts.delete(labels.n)
+    return chosen.length
+  }
+
   #create(now: Instant): ClientAlert {
     const n = `${this.#created++}`
     const slow = [...this.#alerts.values()].filter(({ labels }) => labels.speed === 'slow').length

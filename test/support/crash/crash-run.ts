@@ -7,11 +7,13 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
+import { LabelSet } from '../../../src/model/labels/label-set.ts'
 import { type AlertRouter, dataDirectory, startRouter, startRouterProcess } from '../processes/alert-router.ts'
 import { freePort } from '../processes/free-port.ts'
 import { type ScratchDirectory, scratchDirectory } from '../scratch-directory.ts'
 import { openWebhookSink, type WebhookSink } from '../servers/webhook-sink.ts'
 import { AlertClient, postable } from './alert-client.ts'
+import { loggedPages } from './logged-pages.ts'
 import { type ListedGroup, NotificationChecker, slowInterval } from './notification-checker.ts'
 import { type ListedSilence, SilenceClient } from './silence-client.ts'
 
@@ -32,6 +34,8 @@ export interface CrashReport {
   readonly lostLogEntries: readonly string[]
   /** Acknowledged alerts without a notification. */
   readonly lostNotifications: readonly string[]
+  /** Alerts that got no resolution because a kill came before their page was recorded. */
+  readonly unrecordedPages: number
   /** Notifications that were sent twice, though the first one had been answered. */
   readonly repeats: readonly string[]
   readonly earlyFlushes: readonly string[]
@@ -93,6 +97,7 @@ export async function crashRun(options: CrashRunOptions): Promise<CrashReport> {
     else await run.killUnderLoad()
   }
   await run.finish()
+  await run.acceptUnrecordedPages()
   clearInterval(progress)
   return run.report()
 }
@@ -115,6 +120,7 @@ class CrashRun {
   readonly #lostAlerts = new Set<string>()
   readonly #lostSilences = new Set<string>()
   readonly #lostLogEntries = new Set<string>()
+  #unrecordedPages = 0
   #slowestStart = 0
   #directorySize = 0
   readonly #oversizedDirectories: string[] = []
@@ -138,6 +144,7 @@ class CrashRun {
       lostSilences: [...this.#lostSilences],
       lostLogEntries: [...this.#lostLogEntries],
       lostNotifications: this.#alerts.pending(),
+      unrecordedPages: this.#unrecordedPages,
       repeats: this.#notifications.repeats,
       earlyFlushes: this.#notifications.earlyFlushes,
       openAtKills: this.#notifications.openAtKills,
@@ -176,6 +183,19 @@ class CrashRun {
     // Repeated notifications would come with the next flush.
     await sleep(slowInterval + 1000)
     await this.#check(router)
+  }
+
+  /**
+   * A page arrives at 200 ms, its alert resolves at 201 ms, and the kill at 203 ms comes before the webhook's response.
+   * The server has no record of that page, so it sends no resolution (exception 45 in docs/reference/guarantees.md).
+   * If the page is in the log on disk, however shortly before the kill, the resolution counts as lost.
+   */
+  async acceptUnrecordedPages(): Promise<void> {
+    const logged = await loggedPages(dataDirectory('tocsin', this.#scratch.path))
+    this.#unrecordedPages = this.#alerts.giveUpResolutions(
+      (labels) =>
+        this.#notifications.isPageUnconfirmed(labels.n) && !logged.has(LabelSet.fromRecord(labels).fingerprint),
+    )
   }
 
   /** The webhook's path says which process has sent a notification: it may arrive after the end of that process. */

@@ -35,6 +35,8 @@ interface CheckedNotification extends Arrival {
 export class NotificationChecker {
   /** The last notification of each group. */
   readonly #last = new Map<string, CheckedNotification>()
+  /** The notifications that have listed an alert as firing since its last resolution, by its label `n`. */
+  readonly #pages = new Map<string, readonly CheckedNotification[]>()
   /** When each process was killed. */
   readonly #kills: Instant[] = []
   /** When the requests were sent that the running process has answered. */
@@ -109,6 +111,11 @@ export class NotificationChecker {
     // The same object, because the sink sets `respondedAt` later.
     const notification: CheckedNotification = Object.assign(arrival, { life, mayBeLate: last?.life !== life })
     this.#last.set(g, notification)
+    for (const { labels, status } of arrival.payload.alerts) {
+      const { n = '' } = labels
+      if (status === 'resolved') this.#pages.delete(n)
+      else this.#pages.set(n, [...(this.#pages.get(n) ?? []), notification])
+    }
     if (life < this.life) this.#openAtKills++
     if (last === undefined) return
     const untilKill = this.#timeToKill(last)
@@ -126,6 +133,11 @@ export class NotificationChecker {
     if (isScheduled && interval < slowInterval - jitter && this.#isRecorded(last) && untilKill > timerDelay) {
       this.#earlyFlushes.push(`${g}: ${interval} ms after ${contentOf(last)}, ${untilKill} ms before a kill`)
     }
+  }
+
+  /** Whether an alert was sent as firing, but a kill came before any of these pages was certainly recorded. */
+  isPageUnconfirmed(n: string): boolean {
+    return this.#pages.get(n)?.every((page) => !this.#isRecorded(page)) ?? false
   }
 
   /** Groups whose last notification is missing in the notification log. Call it right after a start. */

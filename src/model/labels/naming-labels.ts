@@ -1,5 +1,6 @@
-// Chooses the labels that name an alert, for messages and the web page alike. Ranks the labels, and applies the rules
-// in naming-rules.ts. `nameAlerts` (../message/subject.ts) turns the result into words. The functions are pure.
+// Chooses the labels that name an alert, for messages and the web page alike. Ranks the first alert's labels
+// (label-ranks.ts), and applies the rules in naming-rules.ts. `nameAlerts` (../message/subject.ts) turns the result
+// into words. The functions are pure.
 
 import { sentenceNames } from '../annotation-names.ts'
 import { byImportance, type NamedValues } from './distinguishing-labels.ts'

@@ -89,6 +89,8 @@ In \`notifications-sustained\`, that thread allocates ${withUnit(own[0]?.of.tocs
 
 ### Memory with many alerts
 
+This plot comes from the scenario \`memory\`.
+
 ![Resident memory of both servers over the number of alerts](images/memory.svg)
 
 ${stormSection(result)}

@@ -19,7 +19,8 @@ const setup: Setup = {
 }
 const names = Array.from({ length: 40 }, (_, index) => `Pod${index}`)
 
-test.each([1, 2, 3, 4, 5, 6])(
+// Few seeds have a flush in the gap between two posts. 20 to 22 do, and fail without `justResolved`.
+test.each([1, 2, 3, 20, 21, 22])(
   'no alert fires again if its resolution reaches three instances 120 ms apart: seed %i',
   async (seed) => {
     await using scratch = await scratchDirectory()
@@ -38,7 +39,11 @@ test.each([1, 2, 3, 4, 5, 6])(
       onOutput: undefined,
     }
     const instances = [0, 1, 2].map((index) => new Member(index, around))
-    await world.finish(Promise.all(instances.map((each) => each.start(setup))))
+    // At different times, so that the instances do not gossip in step.
+    for (const instance of instances) {
+      await instance.start(setup)
+      await world.until(world.clock.now() + random(5000))
+    }
     const start = world.clock.now() + 20_000
     const posts = names.flatMap((alertname, index) => {
       const firesAt = start + 37 * index

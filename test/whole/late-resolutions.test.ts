@@ -19,7 +19,7 @@ const setup: Setup = {
 }
 const names = Array.from({ length: 40 }, (_, index) => `Pod${index}`)
 
-// Few seeds have a flush in the gap between two posts. 20 to 22 do, and fail without `justResolved`.
+// Most seeds also pass without `justResolved`. Seeds 20 to 22 do not.
 test.each([1, 2, 3, 20, 21, 22])(
   'no alert fires again if its resolution reaches three instances 120 ms apart: seed %i',
   async (seed) => {
@@ -39,7 +39,7 @@ test.each([1, 2, 3, 20, 21, 22])(
       onOutput: undefined,
     }
     const instances = [0, 1, 2].map((index) => new Member(index, around))
-    // At different times, so that the instances do not gossip in step.
+    // Real instances do not start at the same instant either. The seed chooses the offsets.
     for (const instance of instances) {
       await instance.start(setup)
       await world.until(world.clock.now() + random(5000))

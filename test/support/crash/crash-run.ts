@@ -194,7 +194,7 @@ class CrashRun {
     const logged = await loggedPages(dataDirectory('tocsin', this.#scratch.path))
     this.#unrecordedPages = this.#alerts.giveUpResolutions(
       (labels) =>
-        this.#notifications.isPageUnconfirmed(labels.n) && !logged.has(LabelSet.fromRecord(labels).fingerprint),
+        this.#notifications.mayLackPageRecord(labels.n) && !logged.has(LabelSet.fromRecord(labels).fingerprint),
     )
   }
 

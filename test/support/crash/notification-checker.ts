@@ -136,7 +136,7 @@ export class NotificationChecker {
   }
 
   /** Whether an alert was sent as firing, but a kill came before any of these pages was certainly recorded. */
-  isPageUnconfirmed(n: string): boolean {
+  mayLackPageRecord(n: string): boolean {
     return this.#pages.get(n)?.every((page) => !this.#isRecorded(page)) ?? false
   }
 

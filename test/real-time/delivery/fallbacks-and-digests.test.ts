@@ -53,6 +53,8 @@ test.concurrent('a digest, a pending fallback and the last heartbeat survive kil
   const options = { configFile: await scratch.write('a.yml', configuration(sink.url, '1h')), directory: scratch.path }
   await using killed = await startRouter('tocsin', options)
   await post(killed, 'Watchdog')
+  // A heartbeat is saved up to a second after it arrives, and the next window may begin sooner than that.
+  await sleep(2000)
   await exhaustLimit(killed, sink)
   await post(killed, 'Held')
   await expect.poll(() => killed.metric('tocsin_notifications_held_total{receiver="chat"}'), patience).toBe(1)

@@ -55,9 +55,9 @@ describe('an issue', () => {
     [
       'resolved',
       transitionOptions,
-      [open, {}, transitions],
+      [open, transitions],
       true,
-      ['POST search', 'PUT issue/P-1', 'GET issue/P-1/transitions', 'POST issue/P-1/transitions'],
+      ['POST search', 'GET issue/P-1/transitions', 'PUT issue/P-1', 'POST issue/P-1/transitions'],
     ],
     [
       'reopened',
@@ -75,7 +75,7 @@ describe('an issue', () => {
   })
 
   test('the transition is found by its name', async () => {
-    expect((await send(transitionOptions, [open, {}, transitions], { resolved: true })).requests[3]).toContain(
+    expect((await send(transitionOptions, [open, transitions], { resolved: true })).requests[3]).toContain(
       '{"transition":{"id":"5"}}',
     )
     expect((await send(transitionOptions, [done, {}, transitions])).requests[3]).toContain('{"transition":{"id":"6"}}')
@@ -137,11 +137,18 @@ test.each<[string, string, Response[], object]>([
 })
 
 test.each<[string, Response[], boolean]>([
-  ['its update fails', [open, 500], false],
-  ['it is updated, and its transition fails', [open, {}, transitions, 500], true],
+  ['its update fails', [open, transitions, 500], false],
+  ['it is updated, and its transition fails', [open, transitions, {}, 500], true],
 ])('the resolution of an issue may have arrived if %s: %j, %s', async (_, responses, expected) => {
   const { result } = await send(transitionOptions, responses, { resolved: true })
   expect([result.sent, 'mayHaveArrived' in result]).toEqual([false, expected])
+})
+
+test('a resolution whose transition is missing does not edit the issue', async () => {
+  const { requests, result } = await send(transitionOptions, [open, { transitions: [] }], { resolved: true })
+  expect(requests.map((each) => each.split(' ')[0])).toEqual(['POST', 'GET'])
+  expect(result).toMatchObject({ sent: false, error: expect.stringContaining('has no transition Close') })
+  expect(result).not.toHaveProperty('mayHaveArrived')
 })
 
 describe('with an expired token', () => {
@@ -170,7 +177,7 @@ describe('with an expired token', () => {
 
   test.each<[string, Response[], boolean]>([
     ['create', [{ issues: [] }], false],
-    ['resolve', [open, {}, transitions], true],
+    ['resolve', [open, transitions], true],
   ])('a project that is open to visitors lets Tocsin %s an issue', async (_, responses, resolved) => {
     expect((await send(transitionOptions, responses, { resolved, headers })).result).toEqual({ sent: true })
   })

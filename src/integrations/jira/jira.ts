@@ -35,6 +35,8 @@ export const jira = defineIntegration({
 
 type Failure = Extract<SendResult, { sent: false }>
 
+type JiraResponse<T> = { readonly value: T | undefined } | Failure
+
 interface FoundIssue {
   readonly key: string
   /** Whether the issue is resolved. Undefined if the response does not contain the issue's status. */
@@ -75,41 +77,59 @@ async function send(attempt: Attempt<JiraConfig>, { isFiring, search, issue }: J
   const found = response.value
   if (found === undefined && !isFiring) return { sent: true }
   const { ofNewIssue, ofUpdate } = unwrapDeferred(issue)
-  const saved = await requestJira(attempt, {
-    method: found === undefined ? 'POST' : 'PUT',
-    url: joinUrl(attempt.config.apiUrl ?? '', found === undefined ? 'issue' : `issue/${found.key}`),
-    body: { fields: found === undefined ? ofNewIssue : ofUpdate },
-    operation: found === undefined ? 'new issue' : 'issue',
-  })
+  const { apiUrl = '' } = attempt.config
+  if (found === undefined) {
+    const url = joinUrl(apiUrl, 'issue')
+    return resultOf(
+      await requestJira(attempt, { method: 'POST', url, body: { fields: ofNewIssue }, operation: 'new issue' }),
+    )
+  }
+  // A resolution without its transition is retried at each flush. Each edit would overwrite what people have written.
+  const lookedUp = isFiring ? undefined : await findTransition(attempt, found, isFiring)
+  if (lookedUp !== undefined && !('value' in lookedUp)) return lookedUp
+  const url = joinUrl(apiUrl, `issue/${found.key}`)
+  const saved = await requestJira(attempt, { method: 'PUT', url, body: { fields: ofUpdate }, operation: 'issue' })
   if (!('value' in saved)) return saved
-  if (found === undefined) return { sent: true }
-  return afterEarlier({ sent: true }, await applyTransition(attempt, found, isFiring))
+  const transition = lookedUp ?? (await findTransition(attempt, found, isFiring))
+  if (!('value' in transition) || transition.value === undefined)
+    return afterEarlier({ sent: true }, resultOf(transition))
+  const body = { transition: { id: transition.value } }
+  const applied = await requestJira(attempt, {
+    method: 'POST',
+    url: transitionsUrl(attempt, found),
+    body,
+    operation: 'transition',
+  })
+  return afterEarlier({ sent: true }, resultOf(applied))
 }
 
 /**
- * Resolves the issue of a resolved group, or reopens the issue of a firing group. Does nothing if no transition is
- * configured, or if the status of the issue is unknown or already right.
+ * Returns the id of the transition that resolves the issue of a resolved group, or reopens that of a firing group.
+ * There is no id if no transition is configured, or if the status of the issue is unknown or already right.
  */
-async function applyTransition(
+async function findTransition(
   attempt: Attempt<JiraConfig>,
   issue: FoundIssue,
   isFiring: boolean,
-): Promise<SendResult> {
-  const { reopenTransition, resolveTransition, apiUrl = '' } = attempt.config
+): Promise<JiraResponse<string>> {
+  const { reopenTransition, resolveTransition } = attempt.config
   const name = isFiring ? reopenTransition : resolveTransition
-  if (issue.isDone === undefined || issue.isDone !== isFiring || name === '') return { sent: true }
-  const url = joinUrl(apiUrl, `issue/${issue.key}/transitions`)
-  const response = await requestJira(attempt, {
+  if (issue.isDone === undefined || issue.isDone !== isFiring || name === '') return { value: undefined }
+  return requestJira(attempt, {
     method: 'GET',
-    url,
+    url: transitionsUrl(attempt, issue),
     operation: 'transitions',
     parse: (body) => parseTransitionId(body, name),
     ifMissing: () => failure(`the issue ${issue.key} has no transition ${name} in its present status`),
   })
-  if (!('value' in response)) return response
-  const body = { transition: { id: response.value ?? '' } }
-  const applied = await requestJira(attempt, { method: 'POST', url, body, operation: 'transition' })
-  return 'value' in applied ? { sent: true } : applied
+}
+
+function transitionsUrl({ config }: Attempt<JiraConfig>, { key }: FoundIssue): string {
+  return joinUrl(config.apiUrl ?? '', `issue/${key}/transitions`)
+}
+
+function resultOf(response: JiraResponse<unknown>): SendResult {
+  return 'value' in response ? { sent: true } : response
 }
 
 /**
@@ -128,7 +148,7 @@ async function requestJira<T>(
     /** Returns the failure, if it is one, of a response in which `parse` finds nothing. */
     readonly ifMissing?: (response: HttpResponse) => Failure | undefined
   },
-): Promise<{ readonly value: T | undefined } | Failure> {
+): Promise<JiraResponse<T>> {
   const request = {
     method: options.method,
     url: options.url,

@@ -40,7 +40,7 @@ describe.each(vendorCases.map((vendor) => [vendor.vendor, vendor] as const))('%s
   for (const one of vendor.cases)
     test(one.name, async () => {
       const recorded = recording.cases[one.name] ?? []
-      await using server = await vendorServer(vendor, one)
+      await using server = await vendorServer(vendor, { ...one, responses: one.ours?.responses ?? one.responses ?? [] })
       await sendAll(vendor, one, server.addresses)
       if (one.repair) return expect(server.requests()).toEqual(await requestsAfterRepair(vendor, one, one.repair))
       const expected = one.ours?.requests(recorded) ?? recorded

@@ -400,8 +400,8 @@ test('a label that fails for the resolution leaves the labels of a Jira issue al
   const { sent } = await send(definitionOf('jira'), options, [ended(alert())])
   expect(sent).toMatchObject([
     {},
-    { method: 'PUT', body: expect.not.stringContaining('"labels"') },
     {},
+    { method: 'PUT', body: expect.not.stringContaining('"labels"') },
     { method: 'POST' },
   ])
 })

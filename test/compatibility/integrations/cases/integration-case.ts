@@ -46,6 +46,8 @@ export interface IntegrationCase {
   readonly ours?: {
     readonly why: string
     readonly requests: (recorded: readonly WireRecord[]) => readonly WireRecord[]
+    /** In place of the case's `responses`, if the requests have another order. */
+    readonly responses?: IntegrationCase['responses']
   }
 }
 

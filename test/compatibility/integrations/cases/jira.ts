@@ -102,6 +102,11 @@ const cases: readonly IntegrationCase[] = [
     config: entry(`send_resolved: true, ${transitionOptions}`),
     responses: [nothing, undefined, open, undefined, transitions],
     steps: [firing(plain), resolved(plain)],
+    ours: {
+      why: 'the transition is looked up before the issue is edited',
+      responses: [nothing, undefined, open, transitions],
+      requests: (recorded) => recorded.toSpliced(3, 2, ...recorded.slice(3, 5).reverse()),
+    },
   },
   {
     name: 'an issue that is resolved already',

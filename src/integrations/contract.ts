@@ -45,6 +45,11 @@ interface IntegrationTraits<C, G> {
   service?(config: C): readonly unknown[]
   /** How many attempts may run at once at one service, if not `defaultLimit`. */
   readonly maxAtOnce?: number
+  /**
+   * Whether the service keeps an incident open until it gets a resolution, which it handles without disturbing anyone.
+   * It then gets that resolution even in a mute time.
+   */
+  readonly keepsIncidents?: boolean
   /** Whether it sends the alerts as JSON for a program, and has no default texts for people. */
   readonly sendsRawAlerts?: boolean
   /** Returns the options of an entry that are rendered as HTML, by their keys. Loading a configuration checks them. */

@@ -42,6 +42,11 @@ export const integrations: readonly IntegrationDefinition[] = [
   mattermost,
 ].map(eraseType)
 
+/** Whether the integration with this name has `keepsIncidents`. */
+export function keepsIncidents(name: string): boolean {
+  return integrations.some((each) => each.name === name && each.keepsIncidents)
+}
+
 /**
  * Removes the vendor's own types from a definition, so that all definitions fit into one list. This is safe because
  * each entry is only passed to the definition that has decoded it.

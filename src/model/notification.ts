@@ -42,6 +42,11 @@ export function namedReceiver({ path, receiver }: Destination): string {
   return path.rota?.name ?? fallbackFor(path) ?? receiver
 }
 
+/** Returns the receiver of the route at which a path begins. */
+export function routeReceiverOf(destination: Destination): string {
+  return destination.path.step?.from ?? namedReceiver(destination)
+}
+
 /** Returns the notification as it goes to a destination. */
 export function addressedTo(notification: Notification, { path, receiver }: Destination): Notification {
   return { ...notification, path, groupKey: keyOf(path), receiver }

@@ -78,6 +78,7 @@ export function deliverySources({ storage = memoryStorage(), start = '10:00' } =
       })),
     withDeliveryHints: (notification) => notification,
     groupOf: ({ path }) => (path.kind === 'group' ? server.group : []),
+    endedAlertsOf: () => [],
     lastMinuteOnDuty: () => undefined,
     awaitsResend: (alert) => server.awaitsResend.includes(nameOf(alert)),
     isOutdated: (alert) => server.outdated.includes(nameOf(alert)),

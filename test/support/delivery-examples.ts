@@ -97,6 +97,7 @@ export function currentStateOf(
     recheck: (copies) => copies.map(recheck),
     withDeliveryHints: (notification) => notification,
     groupOf: () => group,
+    endedAlertsOf: () => [],
     lastMinuteOnDuty: () => undefined,
     awaitsResend: () => false,
     isOutdated: () => false,

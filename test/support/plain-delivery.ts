@@ -4,12 +4,13 @@ import type { OutgoingSources } from '../../src/alerting/delivery/retries/outgoi
 
 export const plainDelivery: Pick<
   OutgoingSources,
-  'hold' | 'isAcknowledged' | 'statusesOf' | 'prepare' | 'refresh' | 'withoutSuppressed'
+  'endedAlertsOf' | 'hold' | 'isAcknowledged' | 'statusesOf' | 'prepare' | 'refresh' | 'withoutSuppressed'
 > = {
   hold: () => undefined,
   isAcknowledged: () => false,
   statusesOf: () => () => ({ state: 'none' }),
   refresh: (waiting) => waiting,
   withoutSuppressed: (waiting) => waiting,
+  endedAlertsOf: () => [],
   prepare: () => undefined,
 }

@@ -37,7 +37,7 @@ export function configFiles(setup: Setup, { lifetime }: Scenario): { main: strin
       group_interval: `${setup.groupInterval}s`,
       repeat_interval: `${setup.repeatInterval}s`,
       ...stepsOf(setup),
-      ...(setup.notifyResolvedWhenMuted && { notify_resolved_when_muted: true }),
+      notify_resolved_when_muted: setup.notifyResolvedWhenMuted,
       routes: [
         ...(heartbeat ? [{ receiver: 'discard', matchers: ['alertname=Watchdog'], group_interval: '1d' }] : []),
         ...routes.filter(({ isPart }) => !isPart).map(routeOf),

@@ -28,6 +28,24 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     right: 'stillFiring === undefined ||',
     wrong: 'true ||',
   },
+  'an incident stays open if its last alert resolves while suppressed': {
+    seed: 0,
+    file: 'alerting/flush/open-incidents.ts',
+    right: 'if (!route.closesSuppressedIncidents) return',
+    wrong: 'return',
+  },
+  'a chat gets a suppressed resolution in a mute time': {
+    seed: 0,
+    file: 'alerting/flush/open-incidents.ts',
+    right: 'keepsIncidents(integration.name) ||',
+    wrong: 'true ||',
+  },
+  'a pager gets no suppressed resolution in a mute time': {
+    seed: 0,
+    file: 'alerting/flush/open-incidents.ts',
+    right: 'keepsIncidents(integration.name) ||',
+    wrong: '',
+  },
   'a resolution without a response hides the next outage': {
     seed: 295,
     file: 'alerting/delivery/retries/outgoing.ts',

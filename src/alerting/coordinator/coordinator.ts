@@ -87,7 +87,7 @@ export class Coordinator {
     this.unconfirmed = this.#services.unconfirmed
     this.#restoredRoutes = new RestoredRoutes({ notificationLog, records, retention })
     notificationLog.retainWhile((entry) => !!this.#context && isStillNeeded(entry, this.#context, clock.now()))
-    alerts.setReferenceSource(() => this.#alertsInGroups())
+    alerts.setReferenceSource(() => this.#alertsInGroups()?.union(new Set(this.#services.openIncidents.fingerprints())))
     clock.onSuspension((length) => {
       const frozenAt = clock.now() - length
       // The time in which the process is frozen does not count towards the start delay.
@@ -178,11 +178,13 @@ export class Coordinator {
 
   /**
    * Deletes the acknowledgements and escalations of alerts that no longer exist, which a crash or a reload can leave
-   * behind.
+   * behind. Call this before `NotificationLog.gc`, which deletes entries that may be needed for a resolution.
    */
   gc(): void {
     this.acknowledgements.gc()
-    if (this.#options.turns.settling?.() === undefined) void this.escalator.gc()
+    if (this.#options.turns.settling?.() !== undefined) return
+    void this.escalator.gc()
+    this.#services.openIncidents.gc()
   }
 
   /** Stops flushing groups and retrying notifications. Current attempts continue until `close`. */
@@ -191,6 +193,7 @@ export class Coordinator {
     this.#gcTimer.cancel()
     this.#services.endedSilences[Symbol.dispose]()
     this.#services.handovers.stop()
+    this.#services.openIncidents.stop()
     this.deliveries.stop()
     this.#loaded?.dispatcher.stop()
   }
@@ -291,7 +294,7 @@ export class Coordinator {
   /** Connects the groups to the phases of a flush, and to the delivery. */
   #dispatcherOptions(): Omit<DispatcherOptions, 'route'> {
     const { bus, clock, groupTimers: timers, retention, turns } = this.#options
-    const { deliveries, escalator, retiredPaths } = this.#services
+    const { deliveries, escalator, openIncidents, retiredPaths } = this.#services
     return {
       bus,
       clock,
@@ -300,10 +303,12 @@ export class Coordinator {
       delayedUntil: () => this.#startAt,
       heldUntil: () => this.#heldUntil,
       notify: (notification, group) => flushGroup(notification, group, this.flushContext),
+      onResolved: (alerts, group) => openIncidents.keep(alerts, group),
       onGroupStop: (group) => {
         deliveries.rotaDelivery.release(group)
         retiredPaths.release(group)
         escalator.stopped(group)
+        openIncidents.groupStopped(group)
       },
       settling: () => turns.settling?.(),
       restoredAt: (route) => this.#restoredRoutes.timeOf(route),
@@ -338,6 +343,7 @@ export class Coordinator {
     if (replaced === undefined) {
       this.#markMissedResolutions(now)
       this.unconfirmed.started([...next.dispatcher.groups()])
+      this.#services.openIncidents.start()
     }
     this.#services.handovers.check()
   }

@@ -15,6 +15,7 @@ import { lastMinuteOnDuty } from '../flush/end-of-duty.ts'
 import type { FlushContext, SharedServices } from '../flush/flush-context.ts'
 import { flushStep } from '../flush/flush-phases.ts'
 import { Handovers } from '../flush/handovers.ts'
+import { OpenIncidents } from '../flush/open-incidents.ts'
 import { alertsInGroupOf, recheckAlerts } from '../flush/recheck-alerts.ts'
 import { RetiredPaths } from '../flush/retired-paths.ts'
 import type { Generation } from '../generation/generation.ts'
@@ -56,6 +57,18 @@ export function createServices(options: ServiceOptions, owner: Owner): SharedSer
   const acknowledgements = createAcknowledgements(options, owner)
   const escalator = createEscalator(options, owner, { acknowledgements, deliveries, rotas })
   const retiredPaths = new RetiredPaths({ bus, notificationLog, deliveries, current })
+  const openIncidents = new OpenIncidents({
+    alerts,
+    bus,
+    clock,
+    current,
+    deliveries,
+    notificationLog,
+    records,
+    retention,
+    retiredPaths,
+    startAt,
+  })
   const handovers = new Handovers({ bus, clock, rotas, current, onChange: () => deliveries.resolveFallbacks() })
   const unconfirmed = createUnconfirmed(options, owner)
   return {
@@ -71,6 +84,7 @@ export function createServices(options: ServiceOptions, owner: Owner): SharedSer
     endedSilences,
     escalator,
     handovers,
+    openIncidents,
     retiredPaths,
     rotas,
     unconfirmed,
@@ -111,6 +125,7 @@ function createCurrentState(options: ServiceOptions, { services, context, curren
     recheck: (copies, scopeOf) => recheckAlerts(copies, scopeOf, context()),
     withDeliveryHints: (notification) => withDeliveryHints(notification, context()),
     groupOf: (notification) => alertsInGroupOf(notification, current().dispatcher),
+    endedAlertsOf: (notification) => services().openIncidents.endedAlertsOf(notification),
     lastMinuteOnDuty: (notification, dueAt) =>
       lastMinuteOnDuty(notification, dueAt, { timeIntervals: current().config.timeIntervals, rotas: services().rotas }),
     awaitsResend: ({ labels }) => {

@@ -26,7 +26,7 @@ import { RotaDelivery } from './rotas/rota-delivery.ts'
 import { markUnsent, markWithheld } from './withheld-resolutions.ts'
 
 export type DeliveryChainOptions = DeliverySources &
-  Omit<DeliveryOptions, 'hold' | 'prepare' | 'refresh' | 'withoutSuppressed' | 'statusesOf'> & {
+  Omit<DeliveryOptions, 'endedAlertsOf' | 'hold' | 'prepare' | 'refresh' | 'withoutSuppressed' | 'statusesOf'> & {
     readonly rotas: RotaStore
   }
 
@@ -59,6 +59,7 @@ export class DeliveryChain {
       turns,
       hold: (...update) => this.rateLimits.hold(...update),
       statusesOf: (...target) => this.statuses.of(...target),
+      endedAlertsOf: (notification) => currentState.endedAlertsOf(notification),
       prepare: (waiting) => prepareWithGroup(waiting, currentState),
       withoutSuppressed: (waiting) => withoutSuppressed(waiting, currentState),
       refresh: (waiting) => {

@@ -31,6 +31,8 @@ export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'delaye
   readonly retention: Duration
   /** Runs the phases of a flush (flush/flush-phases.ts). Resolves with true if nothing is left to deliver. */
   readonly notify: (notification: Notification, group: Group) => Promise<boolean>
+  /** Called when resolved alerts have left a group. */
+  readonly onResolved?: GroupOwner['onResolved']
   /** Called with each group that has stopped. */
   readonly onGroupStop: (group: Group) => void
 }
@@ -54,8 +56,10 @@ export class Dispatcher {
         return options.notify(notification, group)
       },
       onTimerChange: (group) => options.timers.save(group.name, group.timer),
-      onResolved: (alerts, group) =>
-        options.bus.emit({ type: 'resolved alerts removed', alerts, group: referenceTo(group) }),
+      onResolved: (alerts, group) => {
+        options.onResolved?.(alerts, group)
+        options.bus.emit({ type: 'resolved alerts removed', alerts, group: referenceTo(group) })
+      },
       onEmpty: (group) => this.#close(group),
       settling: options.settling,
       delayedUntil: options.delayedUntil,

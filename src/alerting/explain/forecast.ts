@@ -133,7 +133,9 @@ export class Forecaster {
       if (at < dutyStartsAt) continue
       const { notification: passed, isPostponed, changesAt, earlyFlushAt } = this.#flushAt(at, { hasResolved })
       const notification = withLatestRenotify(waits?.withNextStep(passed) ?? passed, reasons)
-      entry = yield* this.#deliver(notification, entryAt(entry, at), { target, about })
+      const before = entryAt(entry, at)
+      entry = yield* this.#deliver(notification, before, { target, about })
+      if (hasResolved && !isPostponed && entry === before) yield* this.#closeIncident(at, { target, about })
       hasResolved &&= isPostponed
       const changes = { changesAt, suppressedUntil: this.#endOfSuppressions(about, at) }
       const dueAt = nextPossibleMessage(notification, entry, changes)
@@ -177,6 +179,16 @@ export class Forecaster {
       yield { at: digest?.dueAt ?? at, by: digest ? 'digest' : 'flush', reason: update.reason }
     }
     return { ...entry, last: new LastNotification({ groupKey, at, ...update }) }
+  }
+
+  /** Yields the resolution that follows a flush in which the group's last alerts have resolved while suppressed. */
+  *#closeIncident(
+    at: Instant,
+    { target, about }: { readonly target: Recipient; readonly about: LabelSet | undefined },
+  ): Generator<Forecast> {
+    const alerts = this.#context.openIncidents.expectedAt(at, this.#snapshot, target)
+    if (alerts.some(({ labels }) => labels.equals(about ?? labels)))
+      yield { at, by: 'flush', reason: 'all alerts resolved' }
   }
 
   /** They decide whether a silence for some receivers applies. */

@@ -15,6 +15,7 @@ import type { EndedSilences } from '../silences/ended-silences.ts'
 import type { SilenceStore } from '../silences/silence-store.ts'
 import type { UnconfirmedAlerts } from '../unconfirmed/unconfirmed-alerts.ts'
 import type { Handovers } from './handovers.ts'
+import type { OpenIncidents } from './open-incidents.ts'
 import type { RetiredPaths } from './retired-paths.ts'
 
 /** The parts of the server that outlive a reload. */
@@ -30,6 +31,7 @@ export interface SharedServices {
   readonly rotas: RotaStore
   readonly handovers: Handovers
   readonly retiredPaths: RetiredPaths
+  readonly openIncidents: OpenIncidents
   readonly deliveries: DeliveryChain
   /** `--data.retention`. */
   readonly retention: Duration

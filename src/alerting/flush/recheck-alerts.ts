@@ -4,7 +4,7 @@ import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { isFromOutbox } from '../../model/delivery-path.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { withMarks } from '../../model/marks.ts'
-import { type Notification, namedReceiver } from '../../model/notification.ts'
+import { type Notification, routeReceiverOf } from '../../model/notification.ts'
 import { type Instant, second, zeroTimestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { RecheckedAlert, RecheckScope } from '../delivery/current-state.ts'
@@ -72,7 +72,7 @@ export function alertsInGroupOf(notification: Notification, dispatcher: Pick<Dis
     path,
   } = notification
   if (first === undefined || isFromOutbox(path)) return []
-  const from = path.step?.from ?? namedReceiver(notification)
+  const from = routeReceiverOf(notification)
   const groups = dispatcher.groupsOf(first.labels)
   return groups.find(({ key, route }) => route.receiver === from && key === path.group)?.alerts ?? []
 }

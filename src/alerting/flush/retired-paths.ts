@@ -7,12 +7,10 @@ import type { Integration } from '../../integrations/integration.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { type Destination, idOf, isIndirect } from '../../model/delivery-path.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
-import { withMarks } from '../../model/marks.ts'
-import { addressedTo, firingIn, type Notification, namedReceiver } from '../../model/notification.ts'
+import { addressedTo, firingIn, type Notification, namedReceiver, routeReceiverOf } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { DeliveryChain } from '../delivery/delivery-chain.ts'
 import type { GroupHandle } from '../delivery/delivery-layer.ts'
-import { withFallbackMarks } from '../delivery/fallbacks/fallback-notification.ts'
 import { isResolutionPending } from '../delivery/pending-resolutions.ts'
 import type { Recipient } from '../delivery/retries/delivery-loops.ts'
 import { snapshotOf } from '../dispatch/group.ts'
@@ -21,6 +19,7 @@ import type { Generation } from '../generation/generation.ts'
 import type { NotificationLog } from '../notification-log/notification-log.ts'
 import { mutedByTimes } from '../pipeline/time-intervals.ts'
 import { matchRoutes, type Route } from '../routing/route.ts'
+import { markedForPath } from './marked-for-path.ts'
 
 interface RetiredPathsOptions {
   readonly bus: EventBus
@@ -54,7 +53,7 @@ export class RetiredPaths {
     const { deliveries, current } = this.#options
     // A resolution that waits for a retry is outdated if its alert fires again. Otherwise, this flush sends it anew.
     for (const handle of this.#handles.get(group)?.values() ?? []) deliveries.loops.drop(handle)
-    const all = flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now)) ? this.#incidentsOf(flushed) : []
+    const all = flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now)) ? this.incidentsOf(flushed) : []
     if (all.length === 0) return next(flushed)
     const retired = all.filter(this.#isRetiredIn(flushed))
     const results = retired.flatMap((incident) => this.#resolve(incident, { all, group }))
@@ -68,12 +67,12 @@ export class RetiredPaths {
   asSentToMember(snapshot: Notification, group: GroupHandle, at: Instant): Notification {
     if (!snapshot.alerts.some((alert) => isResolvedAt(alert, snapshot.now))) return snapshot
     const flushed = { ...snapshot, now: at }
-    return { ...this.#withoutOthersResolutions(flushed, { all: this.#incidentsOf(flushed), group }), now: snapshot.now }
+    return { ...this.#withoutOthersResolutions(flushed, { all: this.incidentsOf(flushed), group }), now: snapshot.now }
   }
 
   /** Returns the integrations on the retired paths of a group. */
   recipientsOf(snapshot: Notification): readonly Recipient[] {
-    const all = this.#incidentsOf(snapshot)
+    const all = this.incidentsOf(snapshot)
     return all.length === 0 ? [] : all.filter(this.#isRetiredIn(snapshot)).flatMap(({ recipients }) => recipients)
   }
 
@@ -97,7 +96,7 @@ export class RetiredPaths {
    * Returns where the group may have incidents: on indirect paths and, if a reload has put a rota in place of a plain
    * receiver, at that receiver. As in Alertmanager, a receiver that another plain one has replaced gets nothing.
    */
-  #incidentsOf(snapshot: Notification): readonly Incident[] {
+  incidentsOf(snapshot: Notification): readonly Incident[] {
     const { notificationLog, deliveries, current } = this.#options
     const { loops, statuses } = deliveries
     const { path } = snapshot
@@ -212,11 +211,7 @@ export class RetiredPaths {
     const times =
       route.receiver === routeReceiverOf(notification) ? {} : { muteTimeIntervals: [], activeTimeIntervals: [] }
     const passed = pipeline.unsuppressed({ ...notification, ...times, receiver: namedReceiver(notification) })
-    const { step } = path
-    if (step === undefined) return withFallbackMarks({ ...notification, alerts: passed })
-    const after = stepsOf(route, this.#options.current()).find(({ id }) => id === step.id)?.after
-    const alerts = passed.map((alert) => withMarks(alert, { escalation: { from: step.from, after } }))
-    return withFallbackMarks({ ...notification, alerts, notDue: alerts.map(({ labels }) => labels.fingerprint) })
+    return markedForPath({ ...notification, alerts: passed }, route, this.#options.current())
   }
 
   /**
@@ -242,11 +237,6 @@ export class RetiredPaths {
     this.#handles.set(group, handles.set(idOf(notification), handle))
     return handle
   }
-}
-
-/** Returns the receiver of the route at which a path begins. */
-function routeReceiverOf(destination: Destination): string {
-  return destination.path.step?.from ?? namedReceiver(destination)
 }
 
 function isPendingAt(recipients: readonly Recipient[], alert: Alert, { now }: Notification): boolean {

@@ -272,6 +272,25 @@ export class LastNotification {
   }
 
   /**
+   * Returns those resolved alerts whose resolution would close the group's incident. A group that has reached the
+   * integration only through digests has no incident there, and each digest closes its own.
+   */
+  stillOpenAmong(resolved: readonly Alert[]): readonly Alert[] {
+    if (!this.hasOpenIncident || this.hold?.hasIncident === false) return []
+    return this.has('firing') ? resolved.filter(({ labels }) => this.statusOf(labels) === 'firing') : resolved
+  }
+
+  /**
+   * Whether a listed alert may fire although these have resolved: it is not among them, or another instance has sent
+   * it again since their end.
+   */
+  mayStillFire(resolved: readonly Alert[]): boolean {
+    if (!this.has('firing') || this.allResolvedWhileSuppressed) return false
+    const isLater = ({ endsAt, updatedAt }: Alert): boolean => this.at > Math.max(endsAt.at, updatedAt.at)
+    return this.hasFiringBesides(resolved) || (this.receivedAt !== undefined && resolved.every(isLater))
+  }
+
+  /**
    * Returns the corrected fields of the entry after a digest has not sent the alerts as they were held. Undefined if
    * the entry needs no correction.
    */

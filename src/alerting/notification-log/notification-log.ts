@@ -156,6 +156,11 @@ export class NotificationLog implements AsyncDisposable {
     return true
   }
 
+  /** Adds an entry that `gc` has deleted. The other instances do not get it, because it has expired. */
+  restore(entry: LogEntry): void {
+    this.#set(entry)
+  }
+
   /** Has `gc` retain the entries for which `isNeeded` returns true. It is asked only about those that expire soon. */
   retainWhile(isNeeded: (entry: LogEntry) => boolean): void {
     this.#isNeeded = isNeeded

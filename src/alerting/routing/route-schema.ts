@@ -75,7 +75,7 @@ const membersAfterRoutes = {
   ),
   notify_resolved_when_muted: member(
     optional(boolean),
-    'Whether to send a resolved notification for an alert that is silenced, inhibited or muted, if the receiver was notified of that alert while it was firing. Inherited. Defaults to `false`.',
+    'Whether to report that a silenced, inhibited or muted alert has resolved, if the receiver was notified of it. By default, that happens once no alert of the group fires, and in a mute time only at services that keep incidents, such as PagerDuty. `true` also reports it while other alerts fire, and to chats in a mute time. `false` never reports it, like Alertmanager. Inherited.',
     { isExtension: true },
   ),
   escalate: member(

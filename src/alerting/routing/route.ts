@@ -30,6 +30,11 @@ export interface Route extends ConfigOrigin {
   readonly repeatInterval: Duration
   /** Whether receivers are notified that alerts have resolved even if the alerts are suppressed. */
   readonly notifyResolvedWhenMuted: boolean
+  /**
+   * The default if `notify_resolved_when_muted` is not set: suppressed resolutions are sent once no alert of their
+   * group fires.
+   */
+  readonly closesSuppressedIncidents?: boolean
   readonly escalate: readonly EscalationStep[]
   /** The names of the time intervals that mute the route. Unlike most values, they are not inherited. */
   readonly muteTimeIntervals: readonly string[]
@@ -99,9 +104,11 @@ export function buildRoute(
     const id = parent === undefined ? text : `${parent.id}/${text}/${position}`
     const key = parent === undefined ? text : `${parent.key}/${text}`
     const routes = config.routes.map((child, i) => build(child, { inherited, id, key }, i))
+    const whenMuted = inherited.notifyResolvedWhenMuted ?? (isShift?.(config) ? true : undefined)
     return {
       ...inherited,
-      notifyResolvedWhenMuted: inherited.notifyResolvedWhenMuted ?? isShift?.(config) ?? false,
+      notifyResolvedWhenMuted: whenMuted === true,
+      closesSuppressedIncidents: whenMuted === undefined,
       index: count++,
       line: lineOf(config),
       ...config.origin,

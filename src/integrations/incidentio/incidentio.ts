@@ -19,6 +19,7 @@ const maxBodyBytes = 512 * 1024
 export const incidentio = defineIntegration({
   name: 'incidentio',
   key: 'incidentio_configs',
+  keepsIncidents: true,
   config: incidentioConfig,
   service: (config) => [config.url, config.urlFile, config.alertSourceToken, config.alertSourceTokenFile],
   sendsRawAlerts: true,

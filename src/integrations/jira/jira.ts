@@ -19,6 +19,7 @@ import { type JiraConfig, jiraConfig } from './schema.ts'
 export const jira = defineIntegration({
   name: 'jira',
   key: 'jira_configs',
+  keepsIncidents: true,
   config: jiraConfig,
   service: (config) => [config.apiUrl],
   globals: jiraGlobals,

@@ -12,6 +12,7 @@ import { opsgenieConfig } from './schema.ts'
 export const opsgenie = defineIntegration({
   name: 'opsgenie',
   key: 'opsgenie_configs',
+  keepsIncidents: true,
   config: opsgenieConfig,
   service: (config) => [config.apiUrl, config.apiKey, config.apiKeyFile],
   globals: opsgenieGlobals,

@@ -14,6 +14,7 @@ import { type PagerdutyConfig, pagerdutyConfig } from './schema.ts'
 export const pagerduty = defineIntegration({
   name: 'pagerduty',
   key: 'pagerduty_configs',
+  keepsIncidents: true,
   config: pagerdutyConfig,
   service: (config) => [config.url, config.routingKey, config.routingKeyFile, config.serviceKey, config.serviceKeyFile],
   globals: pagerdutyGlobals,

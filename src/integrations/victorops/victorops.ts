@@ -19,6 +19,7 @@ import { type VictoropsConfig, victoropsConfig } from './schema.ts'
 export const victorops = defineIntegration({
   name: 'victorops',
   key: 'victorops_configs',
+  keepsIncidents: true,
   config: victoropsConfig,
   service: (config) => [config.apiUrl, config.apiKey, config.apiKeyFile, config.routingKey],
   globals: victoropsGlobals,

@@ -88,6 +88,15 @@ export const inhibiting: readonly TimelineCase[] = [
     config: simple,
     steps: [at(0, post(target)), at(2, post(source)), at(4, post(resolved(target))), at(6.6, post(resolved(source)))],
     until: 10,
+    tocsinDiffers: {
+      because: 'an incident is closed when its last alert resolves, even while that is suppressed',
+      sends: [
+        '1s /a first notification: Target',
+        '3s /a first notification: Source',
+        '5s /a all alerts resolved: -Target',
+        '7s /a all alerts resolved: -Source',
+      ],
+    },
   },
   {
     name: 'target-resolves-after-its-source',

@@ -79,5 +79,9 @@ export const limits: readonly TimelineCase[] = [
     flags: [frequently],
     steps: [at(0, post('A')), at(4, post(resolved('A')))],
     until: 8,
+    tocsinDiffers: {
+      because: 'an entry that expires while its incident is open is kept for the resolution',
+      sends: ['1s /a first notification: A', '6s /a all alerts resolved: -A'],
+    },
   },
 ]

@@ -172,6 +172,14 @@ export const reloading: readonly TimelineCase[] = [
       at(4, post(resolved('Target'))),
     ],
     until: 8,
+    tocsinDiffers: {
+      because: 'an incident is closed when its last alert resolves, even while that is suppressed',
+      sends: [
+        '1s /a first notification: Source',
+        '1s /a first notification: Target',
+        '5s /a all alerts resolved: -Target',
+      ],
+    },
   },
   {
     name: 'reload-without-the-inhibition',
@@ -211,8 +219,9 @@ export const reloading: readonly TimelineCase[] = [
     ],
     until: 8,
     tocsinDiffers: {
-      because: 'a reload does not process resolved alerts again: without a reload no notification is sent either',
-      sends: ['1s /a first notification: A'],
+      because:
+        'the incident is closed when its last alert resolves, and a reload does not process resolved alerts again',
+      sends: ['1s /a first notification: A', '3s /a all alerts resolved: -A'],
     },
   },
   {
@@ -228,10 +237,12 @@ export const reloading: readonly TimelineCase[] = [
     ],
     until: 8,
     tocsinDiffers: {
-      because: 'a reload does not process resolved alerts again: without a reload no notification is sent either',
+      because:
+        'the incident is closed when its last alert resolves, and a reload does not process resolved alerts again',
       sends: [
         '1s /a first notification: Target',
         '2.6s /a first notification: Source',
+        '3s /a all alerts resolved: -Target',
         '4.6s /a all alerts resolved: -Source',
       ],
     },

@@ -130,6 +130,10 @@ export const silencing: readonly TimelineCase[] = [
     config: config(),
     steps: [at(0, post('A')), at(2, silence('s', 'alertname="A"')), at(4, post(resolved('A'))), at(6, expire('s'))],
     until: 10,
+    tocsinDiffers: {
+      because: 'an incident is closed when its last alert resolves, even while that is suppressed',
+      sends: ['1s /a first notification: A', '5s /a all alerts resolved: -A'],
+    },
   },
   {
     name: 'part-resolved-while-silenced',
@@ -143,6 +147,10 @@ export const silencing: readonly TimelineCase[] = [
       at(8, post(resolved('A'))),
     ],
     until: 12,
+    tocsinDiffers: {
+      because: 'the message that closes an incident also lists the alerts that have resolved while suppressed',
+      sends: ['1s /a first notification: A B', '9s /a all alerts resolved: -A -B'],
+    },
   },
   {
     name: 'resolved-while-silenced-then-firing-again',
@@ -158,8 +166,8 @@ export const silencing: readonly TimelineCase[] = [
     ],
     until: 12,
     tocsinDiffers: {
-      because: 'a suppression that has ended hides no new outage',
-      sends: ['1s /a first notification: A', '8.5s /a first notification: A'],
+      because: 'the incident is closed, and a suppression that has ended hides no new outage',
+      sends: ['1s /a first notification: A', '5s /a all alerts resolved: -A', '8.5s /a first notification: A'],
     },
   },
   {

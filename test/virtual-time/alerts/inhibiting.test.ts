@@ -129,7 +129,7 @@ describe('a source', () => {
 })
 
 describe('a target', () => {
-  test('that resolves while inhibited is not sent as resolved, but when it fires again', async () => {
+  test('that resolves while inhibited is sent as resolved, and when it fires again', async () => {
     await timeline(text)
       .at('0s', post(nodeDown))
       .at('10m', post(clusterDown))
@@ -140,6 +140,7 @@ describe('a target', () => {
       .sends(
         '30s /a first notification: NodeDown',
         '10m30s /a first notification: ClusterDown',
+        '20m30s /a all alerts resolved: -NodeDown',
         '30m30s /a all alerts resolved: -ClusterDown',
         '1h30s /a first notification: NodeDown',
       )

@@ -183,7 +183,7 @@ describe('an end that Prometheus resends for 15 minutes', () => {
   })
 
   test('is sent when the silence ends that has withheld it, as in Alertmanager', async () => {
-    await timeline(config({ route: { ...defaultTimings, group_interval: '10s' } }))
+    await timeline(config({ route: { ...defaultTimings, group_interval: '10s', notify_resolved_when_muted: false } }))
       .every('1m', { to: '2m' }, post(fires('A')))
       .at('1m30s', silence('repair', 'alertname="A"', { until: '+5m' }))
       .every('1m', { from: '2m1s', to: '17m' }, endedAt('A', 2, 1))

@@ -1,4 +1,5 @@
-// An alert resolves while it is suppressed, and later fires again. The timelines begin on a Monday at noon.
+// An alert resolves while it is suppressed, and later fires again. Unless a test says otherwise, the route has
+// `notify_resolved_when_muted: false`, so the incident is still open then. The timelines begin on a Monday at noon.
 
 import { describe, expect, test } from 'vitest'
 import { fire, type Steps, timelineOf } from '../../support/timeline/intervention-words.ts'
@@ -16,7 +17,7 @@ import {
 } from '../../support/timeline/timeline-words.ts'
 
 const usual = ({ route, ...parts }: ConfigParts = {}) =>
-  config({ route: { ...defaultTimings, group_by: ['team'], ...route }, ...parts })
+  config({ route: { ...defaultTimings, group_by: ['team'], notify_resolved_when_muted: false, ...route }, ...parts })
 const withoutResolved = usual({ receivers: [webhook('a', { send_resolved: false })] })
 const during = (key: string, ...times: [string, string][]) =>
   usual({
@@ -39,6 +40,23 @@ describe('a new outage is notified', () => {
       usual(),
       { ...repaired, '90m': fire('A'), '100m': end('A') },
       [first, again, '1h40m30s /a all alerts resolved: -A'],
+    ],
+    [
+      'by default, after its incident was closed',
+      config({ route: defaultTimings }),
+      { ...repaired, '90m': fire('A') },
+      [first, '15m30s /a all alerts resolved: -A', again],
+    ],
+    [
+      'by default, if the resolution has not arrived',
+      config({ route: defaultTimings }),
+      {
+        ...repaired,
+        '10m': receiver('/a', { answers: 400 }),
+        '90m': fire('A'),
+        '1h30m10s': receiver('/a', { answers: 200 }),
+      },
+      [first, again],
     ],
     ['without send_resolved', withoutResolved, { ...repaired, '90m': fire('A') }, [first, again]],
     [

@@ -70,18 +70,18 @@ describe('a silence', () => {
       .sends('30s /a first notification: A')
   })
 
-  test('suppresses a resolve permanently, but not the next outage', async () => {
+  test('does not suppress the resolve of the last alert, nor the next outage', async () => {
     await timeline(usual)
       .at('0s', post(alert('A', lasting)))
       .at('10m', silence('s', 'alertname="A"', { until: '+2h' }))
       .at('1h', post(resolved('A')))
       .at('3h', post(alert('A', { ...lasting, startsAt: '+3h' })))
       .until('5h')
-      .sends('30s /a first notification: A', '3h30s /a first notification: A')
+      .sends('30s /a first notification: A', '1h30s /a all alerts resolved: -A', '3h30s /a first notification: A')
   })
 
-  test('suppresses a resolve; when the alert fires again after the log entry has expired, a first notification is sent', async () => {
-    await timeline(usual)
+  test('may suppress a resolve; when the alert fires again after the log entry has expired, a first notification is sent', async () => {
+    await timeline(config({ route: { ...defaultTimings, notify_resolved_when_muted: false } }))
       .at('0s', post(alert('A', lasting)))
       .at('10m', silence('s', 'alertname="A"', { until: '+2h' }))
       .at('1h', post(resolved('A')))

@@ -122,7 +122,7 @@ describe('a dead letter', () => {
 
   test('is kept for a return that was never delivered, and that ends under a silence', async () => {
     const steps = { ...returns, '17m': silence('s', 'alertname="A"', { until: '+2h' }), '30m': works() }
-    expect(await lettersOf(usual(), steps)).toEqual(['a'])
+    expect(await lettersOf(usual({ route: { notify_resolved_when_muted: false } }), steps)).toEqual(['a'])
   })
 
   test('for a return that ends during the outage stays until the resolution arrives', async () => {

@@ -2,12 +2,20 @@
 // closed.
 
 import { retryInterval } from '../../../src/model/longest-waits.ts'
-import { stepReceivers, teams } from '../scenario.ts'
+import { type Route, stepReceivers, teams } from '../scenario.ts'
 import { isAccepted, type Message } from '../trace.ts'
 import type { AllowanceName } from './allowances.ts'
 import { areGrouped, chainOf, integrationOf, receiverOf, routesOf, wayOf } from './answers.ts'
 import { accepts, changesRotas, type Evidence, names } from './evidence.ts'
-import { mayBeSuppressedOn, sendsMutedEnds, stretches, type View } from './knowledge.ts'
+import {
+  closesWhenSuppressed,
+  isMuted,
+  keepsIncidents,
+  mayBeSuppressedOn,
+  sendsMutedEnds,
+  stretches,
+  type View,
+} from './knowledge.ts'
 
 export function* whatWasOpenedIsClosed(evidence: Evidence): Generator<string> {
   for (const message of evidence.accepted) {
@@ -21,8 +29,9 @@ export function* whatWasOpenedIsClosed(evidence: Evidence): Generator<string> {
     for (const alert of message.firing.filter((name) => name in teams)) {
       if (later.some(({ firing, at }) => at > message.at && firing.includes(alert))) continue
       const own = deadlineFor(evidence, message, [alert])
-      const deadline =
-        own && awaitsLastEnd(evidence, message, own.at) ? deadlineFor(evidence, message, groupOf([alert])) : own
+      const comesLast =
+        own && (own.allowance === 'resolved while suppressed' || awaitsLastEnd(evidence, message, own.at))
+      const deadline = comesLast ? deadlineFor(evidence, message, groupOf([alert]), alert) : own
       // The title of the chat message that closes a digest has its alerts, but not in a list of ends.
       const isEnd = ({ resolved, isDigest, isFiring, endpoint }: Message) =>
         resolved.includes(alert) || (message.isFallback && isDigest && !isFiring && endpoint.endsWith('slack'))
@@ -115,8 +124,14 @@ interface Deadline {
 /**
  * Returns when the end of these alerts must have arrived. Undefined if they do not stay resolved for that long, or if
  * the integration has no `send_resolved`.
+ * @param named if the alerts are a whole group: the one that the end must name. By default, any will do
  */
-function deadlineFor(evidence: Evidence, message: Message, alerts: readonly string[]): Deadline | undefined {
+function deadlineFor(
+  evidence: Evidence,
+  message: Message,
+  alerts: readonly string[],
+  named?: string,
+): Deadline | undefined {
   const { member, endpoint, at } = message
   const receiver = receiverOf(endpoint)
   const views = evidence.viewsDuring(member, at, evidence.trace.end)
@@ -146,21 +161,29 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
     const since = at - (message.isDigest ? 3_600_000 : 0) - retryInterval
     const between = evidence.viewsDuring(member, since, deadline)
     // The notification log forgets a suppressed alert when its group notifies of others.
-    const isRemembered = !evidence.trace.messages.some(
-      (other) =>
-        other.endpoint === endpoint &&
-        other.at > at &&
-        other.at <= deadline &&
-        other.key === message.key &&
-        !alerts.every((alert) => names(other, alert)),
-    )
+    const remembers = (some: readonly string[]) =>
+      !evidence.trace.messages.some(
+        (other) =>
+          other.endpoint === endpoint &&
+          other.at > at &&
+          other.at <= deadline &&
+          other.key === message.key &&
+          !some.every((alert) => names(other, alert)),
+      )
+    const isRemembered = remembers(alerts)
+    const isLastEndOwed = (view: View) =>
+      isLastEnd(view, { message, alerts, evidence }) &&
+      (named === undefined || (remembers([named]) && isDirect(evidence, { ...message, isFallback: false })))
     const isEndOwed = (view: View) =>
       alerts.every((alert) => routesOf(view.setup, alert).every((route) => sendsMutedEnds(view.setup, route))) &&
       isRemembered &&
       (view.setup.groupBy === 'alertname' || isDirect(evidence, message))
     const isExcused = (view: View) =>
       !integrationOf(view.setup, endpoint)?.sendResolved ||
-      (view.to > at - retryInterval && !isEndOwed(view) && alerts.some((alert) => isEverSuppressed(view, alert)))
+      (view.to > at - retryInterval &&
+        !isEndOwed(view) &&
+        !isLastEndOwed(view) &&
+        alerts.some((alert) => isEverSuppressed(view, alert)))
     const everywhere = evidence.allDuring(since, deadline)
     // A member that has opened a group after an edit of its matchers gives it another key than one that has opened it
     // before.
@@ -234,6 +257,30 @@ function mayBeHeldElsewhere(evidence: Evidence, { endpoint, member, at, firing, 
         firing.every((alert) => each.firing.includes(alert)),
     )
   return (isDigest || near.length > limit.notifications) && !evidence.views.every((_, other) => hasSent(other))
+}
+
+/**
+ * By default, the end of a whole group is sent although its alerts are suppressed. In a mute time, only a pager gets
+ * it. An integration that has got the alerts in a digest has only the digest's incident.
+ */
+function isLastEnd(
+  view: View,
+  {
+    message,
+    alerts,
+    evidence,
+  }: { readonly message: Message; readonly alerts: readonly string[]; readonly evidence: Evidence },
+): boolean {
+  const { setup } = view
+  const isLeftOut = (other: string) =>
+    !alerts.includes(other) && alerts.some((alert) => areGrouped(setup, alert, other))
+  const sendsEnd = (route: Omit<Route, 'team'>) =>
+    closesWhenSuppressed(setup, route) && (keepsIncidents(message.endpoint) || !isMuted(view, route))
+  return (
+    !message.isDigest &&
+    !evidence.alerts.some(isLeftOut) &&
+    alerts.every((alert) => routesOf(setup, alert).every(sendsEnd))
+  )
 }
 
 function isEverSuppressed(view: View, alert: string): boolean {

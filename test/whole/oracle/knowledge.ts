@@ -156,6 +156,16 @@ export function sendsMutedEnds(
   return notifyResolvedWhenMuted ?? (hasRota === true && (isMuted === true || isNight === true))
 }
 
+/** Whether a route sends the ends of suppressed alerts only once no alert of their group fires, as by default. */
+export function closesWhenSuppressed(setup: Setup, route: Omit<Route, 'team'>): boolean {
+  return setup.notifyResolvedWhenMuted === undefined && !sendsMutedEnds(setup, route)
+}
+
+/** Whether an integration gets such an end even in a mute time. */
+export function keepsIncidents(endpoint: string): boolean {
+  return endpoint.endsWith('/pagerduty')
+}
+
 /** Whether an alert may be waiting for its resend. Until that comes, the alert causes no notification. */
 export function mayBeUnconfirmed({ firing, mayFire }: View, alert: string): boolean {
   return mayFire.has(alert) && !firing.has(alert)

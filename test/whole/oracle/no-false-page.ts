@@ -6,9 +6,9 @@ import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { missingHeartbeat, stepReceivers, teams } from '../scenario.ts'
 import { healingTime, isAccepted, type Message } from '../trace.ts'
 import type { AllowanceName } from './allowances.ts'
-import { chainOf, receiverOf, routesOf } from './answers.ts'
+import { areGrouped, chainOf, receiverOf, routesOf } from './answers.ts'
 import { changesRotas, type Evidence, longestBackoff, names } from './evidence.ts'
-import { isSuppressed, sendsMutedEnds, type View } from './knowledge.ts'
+import { closesWhenSuppressed, isSuppressed, keepsIncidents, sendsMutedEnds, type View } from './knowledge.ts'
 
 export function* noFalsePage(evidence: Evidence): Generator<string> {
   for (const message of evidence.trace.messages) {
@@ -65,12 +65,14 @@ function findFalsehood(message: Message, views: readonly View[], evidence: Evide
     const isEndOfFormerRota =
       resolved.includes(alert) && (isOfFormerMember || changesRotas(evidence.allDuring(0, message.at)))
     const isLeftOut = (view: View) =>
+      !mayCloseIncident(view, alert, { message, evidence }) &&
       !(routesOf(view.setup, alert).some((route) => sendsMutedEnds(view.setup, route)) && resolved.includes(alert)) &&
       (isEndOfFormerRota ? [{ ...view.setup, routes: [] }, view.setup] : isEndOfStep ? setups : [view.setup]).every(
         ({ routes = [] }) => isSuppressedFor({ ...view, setup: { ...view.setup, routes } }, alert, message),
       )
     if (views.every(isLeftOut)) return `has ${alert}, which is suppressed`
     const isPlainlyLeftOut = (view: View) =>
+      !mayCloseIncident(view, alert, { message, evidence }) &&
       !routesOf(view.setup, alert).some((route) => sendsMutedEnds(view.setup, route)) &&
       isSuppressedFor(view, alert, message)
     if (views.every(isPlainlyLeftOut)) evidence.allow('an end on a muted path')
@@ -84,6 +86,36 @@ function findFalsehood(message: Message, views: readonly View[], evidence: Evide
   if (isDigest && isFiring && firing.length === 0 && !message.isCut)
     return 'opens an incident, but names no firing alert'
   return undefined
+}
+
+/**
+ * By default, the end of a suppressed alert is sent when nothing in its group fires, in a message that only resolves,
+ * to an integration that was sent the group. In a mute time, that must be a pager.
+ */
+function mayCloseIncident(
+  view: View,
+  alert: string,
+  { message, evidence }: { readonly message: Message; readonly evidence: Evidence },
+): boolean {
+  const { setup } = view
+  const { at, endpoint, person, isFiring, isDigest } = message
+  const isGrouped = (other: string) => areGrouped(setup, alert, other)
+  const hasOpened = (other: Message) =>
+    other.at <= at &&
+    other.endpoint === endpoint &&
+    other.person === person &&
+    other.isFiring &&
+    !other.isDigest &&
+    (other.isCut || other.firing.some((each) => evidence.setups.some((earlier) => areGrouped(earlier, alert, each))))
+  const onlyMuted = { ...view, silenced: new Set<string>(), setup: { ...setup, inhibits: false } }
+  return (
+    !isFiring &&
+    !isDigest &&
+    routesOf(setup, alert).some((route) => closesWhenSuppressed(setup, route)) &&
+    ![...view.firing].some(isGrouped) &&
+    (keepsIncidents(endpoint) || !isSuppressedFor(onlyMuted, alert, message)) &&
+    evidence.accepted.some(hasOpened)
+  )
 }
 
 /**

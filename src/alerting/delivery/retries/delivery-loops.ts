@@ -16,6 +16,7 @@ import type { DeliveryStatusOf } from '../delivery-status.ts'
 import { listedIn } from '../digests/held-alert.ts'
 import { soleTurns } from '../turns.ts'
 import { DeliveryLoop, type DeliveryLoopOptions, type LoopActivity, type LoopDependencies } from './delivery-loop.ts'
+import { type Closing, FinalResolution } from './final-resolution.ts'
 import { Outgoing, type OutgoingSources } from './outgoing.ts'
 import { DeadLetterAttempt, type Redelivery } from './redelivery.ts'
 import { type DeferredMail, Remainder } from './remainder.ts'
@@ -69,6 +70,8 @@ export class DeliveryLoops implements DeliveryLayer {
   readonly #resends = new Map<string, Promise<unknown>>()
   /** The remainders of mails that are being retried, by the same keys. */
   readonly #remainders = new Map<string, Remainder>()
+  /** The attempts of `closeIncident` that other messages wait for, by the same keys. */
+  readonly #closings = new Map<string, Promise<unknown>>()
   /** For each integration, its `LoopDependencies.backoffs`. */
   readonly #backoffs = new Map<string, Set<() => void>>()
   /** The notifications that are being sent through a step, a rota or a fallback, by the keys of their groups. */
@@ -126,6 +129,13 @@ export class DeliveryLoops implements DeliveryLayer {
   /** Like `notify`, for one integration of the receiver. */
   notifyOne(notification: Notification, group: GroupHandle, integration: IntegrationRef): Promise<boolean> {
     return this.#loopFor(group, integration).notify(new Outgoing(notification, integration, this.#options))
+  }
+
+  /** Like `notifyOne`, for the resolution of a group that has closed. */
+  closeIncident(closing: Closing, handle: GroupHandle): Promise<boolean> {
+    return this.#loopFor(handle, closing.integration).notify(
+      new FinalResolution(closing, this.#options, this.#closings),
+    )
   }
 
   /** Whether an integration has `send_resolved: true`. Undefined if the configuration does not use the integration. */
@@ -303,12 +313,14 @@ export class DeliveryLoops implements DeliveryLayer {
   }
 
   /**
-   * Returns the attempt that a notification must wait for, so that no alert is sent twice: that of a dead letter or a
-   * `Remainder` with the same key or, for a digest, any message with one of its alerts.
+   * Returns the attempt that a notification must wait for, so that no alert is sent twice: that of a dead letter, a
+   * `Remainder` or a `FinalResolution` with the same key or, for a digest, any message with one of its alerts.
    */
   #conflictingAttemptOf({ key, integration, notification }: Outgoing): Promise<unknown> | undefined {
-    const hasOthers = this.#resends.size + this.#remainders.size > 0
-    const other = hasOthers ? (this.#resends.get(key) ?? this.#remainders.get(key)?.attempt) : undefined
+    const hasOthers = this.#resends.size + this.#remainders.size + this.#closings.size > 0
+    const other = hasOthers
+      ? (this.#resends.get(key) ?? this.#remainders.get(key)?.attempt ?? this.#closings.get(key))
+      : undefined
     if (other !== undefined || notification.path.kind !== 'digest') return other
     const listed = new Set(listedIn(notification).map(({ labels }) => labels.fingerprint))
     return this.#loops

@@ -2,9 +2,10 @@
 // it need not know whether the notification comes from a group, an escalation step or the outbox.
 
 import type { AttemptResult } from '../../../integrations/integration.ts'
-import { type Alert, isResolvedAt } from '../../../model/alert.ts'
+import { type Alert, compareAlerts, isResolvedAt } from '../../../model/alert.ts'
 import { isFromOutbox } from '../../../model/delivery-path.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
+import { withMarks } from '../../../model/marks.ts'
 import { type DeliveryData, firingIn, type MailProgress, type Notification } from '../../../model/notification.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import { outlastsRepeats } from '../../notification-log/entry-expiry.ts'
@@ -49,6 +50,8 @@ export interface OutgoingSources extends Pick<DeliverySources, 'clock' | 'bus' |
   readonly refresh: (waiting: Notification) => Notification
   /** Returns a notification without the alerts that have been suppressed since its flush. */
   readonly withoutSuppressed: (waiting: Notification) => Notification
+  /** See `CurrentState.endedAlertsOf`. */
+  readonly endedAlertsOf: (notification: Notification) => readonly Alert[]
   /** Returns a promise to await before `refresh` or `withoutSuppressed`, or undefined if they can answer now. */
   readonly prepare: (waiting: Notification) => Promise<unknown> | undefined
 }
@@ -144,12 +147,11 @@ export class Outgoing {
     const last = entry && new LastNotification(entry)
     const isAcknowledged = this.#sources.isAcknowledged(notification)
     const stale = justResolved(last, notification)
-    const found = findUpdate(without(stale, this.#withoutUnsent()), {
-      last,
-      sendResolved,
-      isAcknowledged,
-      unsent: this.unsent(),
-    })
+    const context = { last, sendResolved, isAcknowledged, unsent: this.unsent() }
+    const compared = without(stale, this.#withoutUnsent())
+    const plain = findUpdate(compared, context)
+    const isClosing = plain?.reason === 'all alerts resolved' && sendResolved && last?.anyResolvedWhileSuppressed
+    const found = isClosing ? findUpdate(this.#withWithheld(compared, last), context) : plain
     if (!sendResolved && !this.#isCompared) this.#reportUnsentResolutions()
     this.#isCompared = true
     const isOutdated = found === undefined ? stale.length > 0 : isOutdatedBy(last, notification)
@@ -271,6 +273,20 @@ export class Outgoing {
     const staysResolved = (alert: Alert): boolean =>
       this.mayRetry && isResolvedAt(alert, now) && !(hasFiring && isOnlyHeld(deliveryStatusOf(alert.labels)))
     return { ...this.#notification, alerts: alerts.filter((alert) => !isUnsent(alert) || staysResolved(alert)) }
+  }
+
+  /**
+   * db-1 has resolved under a silence, and db-2, the last alert of the group, without one. The message that closes the
+   * incident lists both, because some receivers track each alert.
+   */
+  #withWithheld(notification: Notification, last: LastNotification): Notification {
+    const listed = new Set(notification.alerts.map(({ labels }) => labels.fingerprint))
+    const withheld = last
+      .stillOpenAmong(this.#sources.endedAlertsOf(notification))
+      .filter(({ labels }) => !listed.has(labels.fingerprint))
+    const { marks } = notification.alerts[0] as Alert
+    const marked = marks === undefined ? withheld : withheld.map((alert) => withMarks(alert, marks))
+    return { ...notification, alerts: [...notification.alerts, ...marked].sort(compareAlerts) }
   }
 
   #reportUnsentResolutions(): void {

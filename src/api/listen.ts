@@ -83,7 +83,7 @@ export async function listen(server: ApiServer, options: ListenOptions): Promise
  */
 function withIpv6({ targets, webConfig }: ListenOptions): readonly ListenTarget[] {
   const proxies = webConfig?.load().config.tocsin?.trustedProxy?.addresses
-  const trustsOnlyIpv4 = proxies?.every((address) => /^(?:::ffff:)?\d+\./i.test(address))
+  const trustsOnlyIpv4 = proxies?.length && proxies.every((address) => /^(?:::ffff:)?\d+\./i.test(address))
   if (targets.length > 1 || trustsOnlyIpv4) return targets
   return targets.map((each) => (each.kind === 'tcp' && each.host === '0.0.0.0' ? { ...each, host: undefined } : each))
 }

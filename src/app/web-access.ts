@@ -34,7 +34,15 @@ export async function openWebAccess(
     onProblem: () => parts.bus.emit({ type: 'problems changed' }),
     onTlsSwitched: (isOn) =>
       logger.warn(`The web configuration turns TLS ${isOn ? 'on' : 'off'}, which takes effect only after a restart`),
-    warn: (warning) => logger.warn('A part of the web configuration file is ignored', { warning }),
+    warn: (warning) => logger.warn('The web configuration may not work as intended', { warning }),
+    onApplied(changes) {
+      const lists = Object.entries(changes).filter(([, names]) => names.length > 0)
+      if (lists.length === 0) return
+      logger.info(
+        'The web configuration has changed',
+        Object.fromEntries(lists.map(([key, names]) => [key, names.join('; ')])),
+      )
+    },
     corsOrigin,
     overlayFile,
     isOverlayOptional,

@@ -26,7 +26,7 @@ declare module 'fastify' {
  * cannot be used.
  */
 export function accessCheck(options: AccessControlOptions): AccessPlugins {
-  const { clock, bus, externalURL, logouts } = options
+  const { clock, bus, externalURL, logouts, file } = options
   const accessControl = new AccessControl(options)
   const check: FastifyPluginCallback<{ readonly routePrefix: string }> = (server, { routePrefix }, done) => {
     server.decorateRequest('caller', undefined)
@@ -42,10 +42,10 @@ export function accessCheck(options: AccessControlOptions): AccessPlugins {
         sendTextResponse(reply, refusal)
         return reply
       }
+      if (request.routeOptions.config.isEndless) endWithAccess(access, caller?.session, reply)
       if (caller === undefined) return undefined
       request.caller = caller
       if (isWrite(request.method) && !request.is404) reportWrite(access, caller, reply)
-      if (request.routeOptions.config.isEndless) endWithAccess(access, caller, reply)
       return undefined
     })
     done()
@@ -69,18 +69,21 @@ export function accessCheck(options: AccessControlOptions): AccessPlugins {
   }
 
   /**
-   * Ends a stream at once when its client logs out, and within a minute when it loses its role or its credentials
-   * expire.
+   * Ends a stream at once when its client logs out or an edit takes its access away, and within a minute when its
+   * credentials expire.
    */
-  function endWithAccess(access: AccessRequest, { session }: Caller, reply: FastifyReply): void {
-    const timer = every(clock, minute, async () => {
-      const decision = await accessControl.check(access).catch(() => undefined)
+  function endWithAccess(access: AccessRequest, session: Caller['session'], reply: FastifyReply): void {
+    async function checkAgain(): Promise<void> {
+      const decision = await accessControl.check(access, { isRepeated: true }).catch(() => undefined)
       if (decision === undefined || decision.refusal !== undefined) reply.raw.destroy()
-    })
-    const stopWatching = session && logouts.watch(session, () => reply.raw.destroy())
+    }
+    const timer = every(clock, minute, checkAgain)
+    const stopWatchingFile = file.watch(checkAgain)
+    const stopWatchingLogouts = session && logouts.watch(session, () => reply.raw.destroy())
     reply.raw.once('close', () => {
       timer.cancel()
-      stopWatching?.()
+      stopWatchingFile()
+      stopWatchingLogouts?.()
     })
   }
 }

@@ -45,8 +45,8 @@ test('the file is loaded again when it changes', async () => {
   )
   const answer = await check(alice)
   expect([answer.refusal?.status, answer.headers]).toEqual([401, { 'x-frame-options': 'deny' }])
-  writeFileSync(path, '# everyone is allowed now\n')
-  expect(await check(undefined)).toEqual({ headers: {} })
+  writeFileSync(path, '# an editor is saving the file\n')
+  expect(await check(undefined)).toEqual(answer)
 })
 
 test('while the file is invalid, the last valid one stays in force', async () => {

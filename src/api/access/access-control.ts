@@ -11,6 +11,7 @@ import { type ComparePassword, TooManyLoginsError } from '../web/password-queue.
 import { RateLimiter } from '../web/rate-limiter.ts'
 import type { WebConfig } from '../web/web-config.ts'
 import type { WebConfigFile } from '../web/web-config-file.ts'
+import { type AccessChanges, accessChanges } from './access-changes.ts'
 import type { AccessDecision, AccessRequest } from './access-request.ts'
 import type { Authenticator } from './authenticator.ts'
 import { Authorizer, type AuthorizerOptions } from './authorizer.ts'
@@ -22,6 +23,8 @@ export interface AccessControlOptions
   > {
   readonly file: WebConfigFile
   readonly comparePassword: ComparePassword
+  /** Called when an edit of the file has come into force. */
+  readonly onApplied?: (changes: AccessChanges) => void
 }
 
 export class AccessControl implements AsyncDisposable {
@@ -33,10 +36,9 @@ export class AccessControl implements AsyncDisposable {
    * of this limit.
    */
   readonly #rateLimiter: RateLimiter | undefined
+  readonly #stopWatching: () => void
   /** The last valid configuration. */
   #config: WebConfig
-  /** The last one that the file has returned, even if it could not be applied. */
-  #lastLoaded: WebConfig
   #authorizer: Authorizer | undefined
 
   /** @throws an Error if the certificates for an identity provider cannot be used */
@@ -46,10 +48,10 @@ export class AccessControl implements AsyncDisposable {
     this.#auth = new BasicAuth(comparePassword)
     this.#attempts = new AttemptLimiter(clock)
     this.#config = file.load().config
-    this.#lastLoaded = this.#config
     this.#authorizer = this.#createAuthorizer(this.#config)
     const { rateLimit } = this.#config
     this.#rateLimiter = rateLimit.interval === 0 ? undefined : new RateLimiter(clock, rateLimit)
+    this.#stopWatching = file.watch(({ config }) => this.#apply(config))
   }
 
   /** Undefined while the file has no section `tocsin`. */
@@ -65,11 +67,16 @@ export class AccessControl implements AsyncDisposable {
     return this.#authorizer?.isOpen === false
   }
 
-  /** Checks a request. Every call counts towards the rate limits. */
-  async check(request: AccessRequest): Promise<AccessDecision> {
-    const config = this.#loadConfig()
+  /**
+   * Checks a request, and counts it towards the rate limits.
+   * @param options.isRepeated true for a stream that is already open, which the limit for all clients does not end
+   */
+  async check(request: AccessRequest, { isRepeated = false } = {}): Promise<AccessDecision> {
+    this.#options.file.load()
+    const config = this.#config
     if (this.#isExcluded(request) || this.#isLocalReload(request)) return { headers: headersOf(config) }
-    if (this.#rateLimiter?.tryAcquire() === false) return { headers: {}, refusal: errorText(429, 'Too Many Requests') }
+    if (!isRepeated && this.#rateLimiter?.tryAcquire() === false)
+      return { headers: {}, refusal: errorText(429, 'Too Many Requests') }
     const headers = headersOf(config)
     const decision = this.#authorizer && (await this.#authorizer.check(request))
     if (decision !== undefined) return { ...decision, headers: { ...headers, ...decision.headers } }
@@ -78,6 +85,7 @@ export class AccessControl implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
+    this.#stopWatching()
     await this.authenticator?.[Symbol.asyncDispose]()
   }
 
@@ -98,10 +106,10 @@ export class AccessControl implements AsyncDisposable {
   }
 
   async #checkPassword(config: WebConfig, { headers, peer, signal }: AccessRequest): Promise<TextResponse | undefined> {
-    if (config.basicAuthUsers.size === 0) return undefined
+    if (!config.needsLogin) return undefined
     const login = { authorization: headers.authorization, client: peer, signal }
     try {
-      if (await this.#auth.verify(passwordHashesOf(config), login)) return undefined
+      if (config.basicAuthUsers.size > 0 && (await this.#auth.verify(passwordHashesOf(config), login))) return undefined
     } catch (error) {
       if (error instanceof TooManyLoginsError) return errorText(429, 'Too Many Requests', { 'retry-after': '1' })
       // If the client has closed its connection, the error does not matter, because no one reads the response.
@@ -110,25 +118,19 @@ export class AccessControl implements AsyncDisposable {
     return errorText(401, 'Unauthorized', { 'www-authenticate': 'Basic' })
   }
 
-  /** Returns the configuration in force. */
-  #loadConfig(): WebConfig {
-    const { file } = this.#options
-    const { config } = file.load()
-    if (config === this.#lastLoaded) return this.#config
-    this.#lastLoaded = config
+  #apply(config: WebConfig): void {
+    const { file, onApplied } = this.#options
+    const replaced = this.authenticator
     try {
-      this.#apply(config)
+      this.#authorizer = this.#createAuthorizer(config)
     } catch (error) {
       file.refuse(error)
+      return
     }
-    return this.#config
-  }
-
-  #apply(config: WebConfig): void {
-    const replaced = this.authenticator
-    this.#authorizer = this.#createAuthorizer(config)
+    const changes = accessChanges(this.#config, config)
     this.#config = config
     void replaced?.[Symbol.asyncDispose]()
+    onApplied?.(changes)
   }
 
   #createAuthorizer(config: WebConfig): Authorizer | undefined {
@@ -136,6 +138,7 @@ export class AccessControl implements AsyncDisposable {
     return new Authorizer({
       ...this.#options,
       config: config.tocsin,
+      needsLogin: config.needsLogin,
       passwordHashes: passwordHashesOf(config),
       basicAuth: this.#auth,
       attempts: this.#attempts,

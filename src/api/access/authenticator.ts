@@ -6,7 +6,7 @@ import type { EventBus } from '../../model/events/event-bus.ts'
 import { second } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { AttemptLimiter } from '../identity/attempt-limiter.ts'
-import { type AuthenticationFailure, type Identity, invalidCredentials } from '../identity/identity.ts'
+import { type AuthenticationFailure, type Identity, invalidCredentials, tokenLength } from '../identity/identity.ts'
 import { networkOf } from '../identity/network-of.ts'
 import type { LogoutHints } from '../identity/oidc/logout-hints.ts'
 import type { Logouts } from '../identity/oidc/logouts.ts'
@@ -19,9 +19,6 @@ import { type ProxiedRequest, TrustedProxy } from '../identity/trusted-proxy.ts'
 import { type BasicAuth, parseCredentials } from '../web/basic-auth.ts'
 import { TooManyLoginsError } from '../web/password-queue.ts'
 import type { AccessRequest } from './access-request.ts'
-
-/** Tokens are hashed with a fast function, so they have to be too long to guess. */
-const tokenLength = { min: 32, max: 16_384 }
 
 export interface AuthenticatorOptions extends Pick<ProviderClientOptions, 'network'> {
   readonly config: IdentityConfig
@@ -75,7 +72,8 @@ export class Authenticator implements AsyncDisposable {
           }),
       )
     }
-    if (kubernetes !== undefined) {
+    // A TokenReview without audiences would accept the tokens that every pod has for the API server.
+    if (kubernetes !== undefined && kubernetes.audiences.length > 0) {
       const http = kubernetes.httpConfig
       const client = this.#clients.use(new ProviderClient({ ...options, source: 'kubernetes', http }))
       this.#serviceAccounts = import('../identity/service-accounts.ts').then(

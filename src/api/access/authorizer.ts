@@ -39,6 +39,8 @@ interface Denial {
 export interface AuthorizerOptions extends AuthenticatorOptions {
   /** The value of --web.cors.origin. */
   readonly corsOrigin: string | undefined
+  /** See `AccessSettings`. */
+  readonly needsLogin: boolean
 }
 
 /** Applies one version of the web configuration. */
@@ -56,8 +58,7 @@ export class Authorizer {
 
   /** Whether everyone gets in without logging in, and may then do everything. */
   get isOpen(): boolean {
-    const { config, passwordHashes } = this.#options
-    return config.roleBindings.length === 0 && passwordHashes.size === 0
+    return !this.#options.needsLogin
   }
 
   /** Checks a request, and counts it towards the rate limit of its client. */
@@ -74,7 +75,7 @@ export class Authorizer {
     const limited = this.#limit(request, client)
     if (limited !== undefined) return limited
 
-    const grant = config.roleBindings.length === 0 ? unrestricted : identity && findGrant(identity, config.roleBindings)
+    const grant = config.hasRoles ? identity && findGrant(identity, config.roleBindings) : unrestricted
     if (grant === undefined)
       return this.#deny(client, { failure: 'missing role', message: `${identity?.name} has no role in role_bindings` })
     const missing = findMissingRole(grant, requirement === 'login' ? 'read' : requirement)

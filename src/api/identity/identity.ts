@@ -8,6 +8,9 @@ import type { Duration } from '../../model/time/instant.ts'
  */
 export const userSources = ['basic_auth_users', 'oidc', 'kubernetes', 'trusted_proxy', 'client_certificates'] as const
 
+/** Tokens are hashed with a fast function, so they have to be too long to guess. */
+export const tokenLength = { min: 32, max: 16_384 } as const
+
 /** An authenticated user or token. */
 export interface Identity {
   readonly source: (typeof userSources)[number] | 'tokens'

@@ -21,7 +21,7 @@ export interface Grant {
   readonly mayPostAlerts: boolean
 }
 
-/** Without role bindings, whoever gets in may do everything, as in Alertmanager. */
+/** Without the key `role_bindings`, whoever gets in may do everything, as in Alertmanager. */
 export const unrestricted: Grant = { role: 'admin', bounds: undefined, mayPostAlerts: true }
 
 /** Returns what a grant lacks for a permission, in words, or undefined if it has the permission. */

@@ -1,5 +1,6 @@
 // An HTTPS server, with or without HTTP/2.
 
+import type { EventEmitter } from 'node:events'
 import type { Server as HttpServer, RequestListener } from 'node:http'
 import {
   createSecureServer as createHttp2Server,
@@ -14,8 +15,8 @@ import type { TLSSocket } from 'node:tls'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { setServerContext } from '../../platform/network/set-server-context.ts'
 import type { HttpLimits } from '../http-limits.ts'
-import { acceptsClient, asksForCertificate } from './tls.ts'
-import type { WebConfigFile } from './web-config-file.ts'
+import { acceptsClient, asksForCertificate, hasLostAuthority } from './tls.ts'
+import type { WebConfigFile, WebSettings } from './web-config-file.ts'
 
 export interface SecureServerOptions {
   readonly routing: RequestListener
@@ -27,8 +28,8 @@ export interface SecureServerOptions {
 }
 
 /**
- * Creates an HTTPS server. Changes of the certificate and of the client authentication apply to new connections.
- * Enabling or disabling HTTP/2 requires a restart.
+ * Creates an HTTPS server. A new certificate applies to new connections. A change of the client authentication also
+ * closes the connections that no longer satisfy it. Enabling or disabling HTTP/2 requires a restart.
  */
 export function createSecureServer({
   routing,
@@ -49,27 +50,21 @@ export function createSecureServer({
     ? createServerWithHttp2(tlsOptions, { routing, limits, clock })
     : createHttpsServer({ ...limits, ...tlsOptions }, routing)
   setServerContext(secure, current.tls ?? {})
+  const sockets = new Set<TLSSocket>()
+  const sessions = new Set<ServerHttp2Session>()
+  secure.once('close', webConfig.watch(apply))
   // Loads the web configuration again if it has changed. This listener must run before the server's own, which starts
   // the TLS handshake.
-  secure.prependListener('connection', () => {
-    const latest = webConfig.load()
-    if (latest === current) return
-    current = latest
-    if (latest.tls === undefined) return
-    try {
-      setServerContext(secure, latest.tls)
-    } catch (error) {
-      webConfig.refuse(error)
-    }
-    // tls.Server reads its property `requestCert` for each connection. Changing the property is undocumented, but there
-    // is no other way.
-    Object.assign(secure, { requestCert: asksForCertificate(latest.config.tlsServerConfig) })
-  })
+  secure.prependListener('connection', () => webConfig.load())
   secure.prependListener('secureConnection', (socket: TLSSocket) => {
-    if (acceptsClient(current.config.tlsServerConfig, socket)) return
+    if (acceptsClient(current.config.tlsServerConfig, socket)) {
+      if (socket.alpnProtocol !== 'h2') keepWhileOpen(sockets, socket)
+      return
+    }
     onHandshakeFailed(socket.remoteAddress ?? '', 'the client certificate is missing or not accepted')
     socket.destroy()
   })
+  secure.on('session', (session: ServerHttp2Session) => keepWhileOpen(sessions, session))
   secure.prependListener(
     'tlsClientError',
     ({ code = '' }: NodeJS.ErrnoException, { remoteAddress = '' }: TLSSocket) => {
@@ -81,6 +76,33 @@ export function createSecureServer({
   )
   secure.prependListener('tlsClientError', refusePlainHttp)
   return secure
+
+  function apply(latest: WebSettings): void {
+    // The port keeps TLS until a restart, and with it the rules for client certificates.
+    if (latest.tls === undefined) return
+    const isTrustReduced = hasLostAuthority(current.tls ?? {}, latest.tls)
+    const config = latest.config.tlsServerConfig
+    current = latest
+    try {
+      setServerContext(secure, latest.tls)
+    } catch (error) {
+      webConfig.refuse(error)
+    }
+    // tls.Server reads its property `requestCert` for each connection. Changing the property is undocumented, but there
+    // is no other way.
+    Object.assign(secure, { requestCert: asksForCertificate(config) })
+    // Prometheus keeps a connection for days. Only a new handshake can show whether its authority is still trusted.
+    const isOutdated = (socket: TLSSocket): boolean =>
+      (isTrustReduced && socket.authorized) || !acceptsClient(config, socket)
+    for (const socket of sockets) if (isOutdated(socket)) socket.destroy()
+    // The session is destroyed and not its socket, because only that ends the running requests at once.
+    for (const session of sessions) if (!session.destroyed && isOutdated(session.socket as TLSSocket)) session.destroy()
+  }
+}
+
+function keepWhileOpen<T extends EventEmitter>(open: Set<T>, connection: T): void {
+  open.add(connection)
+  connection.once('close', () => open.delete(connection))
 }
 
 function createServerWithHttp2(

@@ -35,7 +35,8 @@ export function tlsOptions(config: TlsServerConfig): SecureContextOptions {
   const options: SecureContextOptions = {
     cert,
     key,
-    ...(ca === '' ? {} : { ca }),
+    // Without this option, Node.js trusts the public authorities, which a file without any authority must not cause.
+    ...(ca === '' && config.clientCaFile === '' ? {} : { ca: ca || [] }),
     ...versionOptions(config),
     ...(config.cipherSuites.length === 0 ? {} : { ciphers: cipherList(config.cipherSuites) }),
     ...(config.curvePreferences.length === 0
@@ -96,6 +97,17 @@ export function acceptsClient(
   if (verifiesClients(config) && !socket.authorized) return false
   if (config.clientAllowedSans.length === 0) return true
   return parseAlternativeNames(certificate.subjectaltname ?? '').some((name) => config.clientAllowedSans.includes(name))
+}
+
+/** Whether a client certificate that was verified with `before` might not be with `after`. */
+export function hasLostAuthority(before: SecureContextOptions, after: SecureContextOptions): boolean {
+  if (before.ca === undefined || after.ca === undefined) return before.ca !== after.ca
+  const certificatesIn = (pem: unknown): readonly string[] =>
+    String(pem)
+      .replace(/\s/g, '')
+      .match(/-----BEGIN[^-]*-----[^-]*/g) ?? []
+  const kept = certificatesIn(after.ca)
+  return certificatesIn(before.ca).some((certificate) => !kept.includes(certificate))
 }
 
 /**

@@ -6,8 +6,10 @@ import type { SecureContextOptions } from 'node:tls'
 import { errorMessage } from '../../model/error-message.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
+import { summarizeProblem } from '../../platform/schema/config-error.ts'
 import { readConfigText, type Warn } from '../../platform/schema/decode-text.ts'
-import { tlsFiles, tlsOptions } from './tls.ts'
+import type { AccessSettings } from './access-settings.ts'
+import { asksForCertificate, tlsFiles, tlsOptions } from './tls.ts'
 import { parseWebConfig, type WebConfig } from './web-config.ts'
 import { parseWebSection, type WebSection } from './web-overlay.ts'
 
@@ -21,6 +23,8 @@ export interface WebSettings {
 
 interface LoadedSettings {
   readonly settings: WebSettings
+  /** The file of --web.config.file alone. */
+  readonly base: WebConfig
   readonly section: WebSection | undefined
   /** The configuration file and the certificates and secrets that it names. */
   readonly files: readonly string[]
@@ -50,6 +54,7 @@ export class WebConfigFile {
   readonly #file: string
   readonly #options: WebConfigFileOptions
   readonly #hadTlsAtStart: boolean
+  readonly #listeners = new Set<(settings: WebSettings) => void>()
   #loaded: LoadedSettings
   /** When the files were last loaded, if that has failed. */
   #failedAt: Instant | undefined
@@ -92,6 +97,12 @@ export class WebConfigFile {
     return this.#loaded.settings
   }
 
+  /** Calls `listener` whenever `load` has found new settings, until the returned function is called. */
+  watch(listener: (settings: WebSettings) => void): () => void {
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
+  }
+
   /** Why the present files are not in force. Undefined if they are. */
   get problem(): string | undefined {
     this.load()
@@ -106,7 +117,9 @@ export class WebConfigFile {
   #replace(loaded: LoadedSettings): void {
     const hasChanged = loaded.problem !== this.#loaded.problem
     const isSwitched = hasTls(loaded) !== hasTls(this.#loaded) && hasTls(loaded) !== this.#hadTlsAtStart
+    const isNew = loaded.settings !== this.#loaded.settings
     this.#loaded = loaded
+    if (isNew) for (const listener of this.#listeners) listener(loaded.settings)
     if (isSwitched) this.#options.onTlsSwitched?.(hasTls(loaded))
     if (hasChanged) this.#options.onProblem?.()
   }
@@ -124,7 +137,11 @@ function loadSettings(file: string, options: WebConfigFileOptions, previous?: Lo
   const own = [file, options.overlayFile ?? ''].filter((path) => path !== '')
   // The stamp is taken before the files are read. If one changes in between, the next call of `load` reads it again.
   const stamp = stampOf(own)
-  const base = parseWebConfig(file === '' ? '' : readConfigText(file, '--web.config.file'), file, options.warn)
+  const text = file === '' ? '' : readConfigText(file, '--web.config.file')
+  const base = parseWebConfig(text, file, {
+    warn: options.warn,
+    previous: previous?.section ? undefined : previous?.base,
+  })
   let problem: string | undefined
   /**
    * A mistake in the overlay, which is mostly about routes, or a half-renewed certificate must not keep other changes
@@ -144,14 +161,24 @@ function loadSettings(file: string, options: WebConfigFileOptions, previous?: Lo
     (earlier) => earlier.section,
   )
   const excluded = [...base.basicAuthExcludedPaths, ...(section?.basicAuthExcludedPaths ?? [])]
-  const config = { ...base, ...section, basicAuthExcludedPaths: excluded }
+  const config = {
+    ...base,
+    ...section,
+    basicAuthExcludedPaths: excluded,
+    warnings: [...base.warnings, ...(section?.warnings ?? [])],
+  }
   const { tlsServerConfig: tls, tocsin } = config
-  // A file is empty for a moment while an editor saves it. That must not make everyone an admin.
-  if (previous?.settings.config.tocsin?.roleBindings.length && !tocsin?.roleBindings.length)
-    throw new Error('tocsin.role_bindings is gone: restore it, or restart Tocsin to turn roles off')
+  // A file is empty for a moment while an editor saves it. It may stay empty once its users have moved to the overlay.
+  const hasMoved = section !== undefined && previous?.section === undefined
+  if (previous !== undefined && isEmpty(text) && restrictsClients(previous.base) && !hasMoved)
+    throw new Error(`${file} is empty: restore it, or restart Tocsin to turn its settings off`)
+  const lost = previous && findLostSection(previous.settings.config, config)
+  if (lost !== undefined) throw new Error(`${file} has lost ${lost}`)
+  for (const warning of config.warnings) options.warn?.(summarizeProblem(warning))
   const secrets = [tocsin?.oidc?.clientSecretFile, tocsin?.oidc?.sessionSecretFile].flatMap((each) => each?.path ?? [])
   const named = [...(tls.enabled ? tlsFiles(tls) : []), ...secrets]
   return {
+    base,
     section,
     files: [...own, ...named],
     stamp: [stamp, ...named.map((path) => stampOf([path]))].join(' '),
@@ -175,17 +202,31 @@ function loadSection(
 ): WebSection | undefined {
   if (file === '') return undefined
   const text = isOverlayOptional && !existsSync(file) ? '' : readConfigText(file, '--config.overlay')
-  const section = parseWebSection({ file, text }, base)
-  // A file is empty for a moment while an editor saves it, and a template may leave the section out.
-  if (hasRoles(previous?.section) && !hasRoles(section))
-    throw new Error(`${file} has lost web.tocsin.role_bindings: restore it, or restart Tocsin to turn roles off`)
-  if (previous?.section?.basicAuthUsers.size && !section?.basicAuthUsers.size && !hasRoles(section))
-    throw new Error(`${file} has lost web.basic_auth_users: restore it, or restart Tocsin to turn logins off`)
+  const section = parseWebSection({ file, text }, { base, previous: previous?.settings.config })
+  const lost = previous?.section && findLostSection(previous.section, section ?? base)
+  if (lost !== undefined) throw new Error(`${file} has lost web.${lost}`)
   return section
 }
 
-function hasRoles(section: WebSection | undefined): boolean {
-  return (section?.tocsin?.roleBindings.length ?? 0) > 0
+/**
+ * Returns the key whose loss would turn roles or logins off, with advice. Such an edit is not applied, because an
+ * editor may be saving the file, or a template may have left the section out.
+ */
+function findLostSection(before: AccessSettings, after: AccessSettings): string | undefined {
+  if (before.tocsin?.hasRoles && !after.tocsin?.hasRoles)
+    return 'tocsin.role_bindings: restore it, or restart Tocsin to turn roles off'
+  if (before.needsLogin && !after.needsLogin)
+    return 'basic_auth_users: restore it, or restart Tocsin to turn logins off'
+  return undefined
+}
+
+function restrictsClients({ needsLogin, tocsin, tlsServerConfig }: WebConfig): boolean {
+  return needsLogin || tocsin !== undefined || asksForCertificate(tlsServerConfig)
+}
+
+/** Whether a YAML text has nothing but comments. */
+function isEmpty(text: string): boolean {
+  return text.split('\n').every((line) => /^(?:---)?\s*(?:#|$)/.test(line))
 }
 
 function stampOf(files: readonly string[]): string {

@@ -1,14 +1,16 @@
 // The schema of the web configuration: TLS, users and headers, in the format that all Prometheus projects share
 // (exporter-toolkit, web/tls_config.go). tls.ts reads the certificates.
 
-import { decodeText, type Warn } from '../../platform/schema/decode-text.ts'
+import type { Problem } from '../../platform/schema/config-error.ts'
+import { decodeWithContext, type Warn } from '../../platform/schema/decode-text.ts'
 import { checked, type Field, type Infer, member, optional } from '../../platform/schema/field.ts'
 import { listOrEmpty, mapOf } from '../../platform/schema/fields/collection-fields.ts'
 import { boolean, goDuration, integer } from '../../platform/schema/fields/number-fields.ts'
-import { initialValues, object } from '../../platform/schema/fields/object.ts'
+import { type Decoded, initialValues, object } from '../../platform/schema/fields/object.ts'
 import { choice, filePath, secret, text } from '../../platform/schema/fields/text-fields.ts'
 import { tlsVersions } from '../../platform/schema/http-client/tls.ts'
-import { checkIdentityConfig, identityConfig } from '../identity/schema/identity-schema.ts'
+import { identityConfig } from '../identity/schema/identity-schema.ts'
+import { type AccessSettings, accessSettings } from './access-settings.ts'
 import { cipherNames, curveNames } from './tls-names.ts'
 
 const clientAuthTypes = [
@@ -142,19 +144,6 @@ export const sections = {
   tocsin: member(optional(identityConfig), 'Identities, roles, the silence policy, and rate limits for each client.'),
 }
 
-const webConfig = object('the web configuration', sections, {
-  finish(value, _report, context) {
-    const { tocsin, basicAuthUsers, tlsServerConfig: tls } = value
-    if (tocsin === undefined || context.diagnostics.problemCount > 0) return value
-    checkIdentityConfig(
-      tocsin,
-      { hasPasswords: basicAuthUsers.size > 0, verifiesCertificates: knowsClients(tls) },
-      context,
-    )
-    return value
-  },
-})
-
 /**
  * Whether a client certificate says who the client is. Without client_ca, any certificate from a public authority would
  * count as verified.
@@ -168,18 +157,30 @@ export function verifiesClients({ clientAuthType }: { readonly clientAuthType: s
   return clientAuthType === 'VerifyClientCertIfGiven' || clientAuthType === 'RequireAndVerifyClientCert'
 }
 
-export type WebConfig = Infer<typeof webConfig>
+export type WebConfig = Decoded<typeof sections> & AccessSettings & { readonly warnings: readonly Problem[] }
 export type TlsServerConfig = WebConfig['tlsServerConfig']
 
 /**
  * Parses the web configuration.
  * @param source the text of `file`
- * @param warn see `YamlSource`
+ * @param options.warn see `YamlSource`
+ * @param options.previous the settings that the file replaces in a running server
  * @throws a ConfigError that lists all problems
  */
-export function parseWebConfig(source: string, file: string, warn?: Warn): WebConfig {
+export function parseWebConfig(
+  source: string,
+  file: string,
+  { warn, previous }: { readonly warn?: Warn | undefined; readonly previous?: AccessSettings | undefined } = {},
+): WebConfig {
   // With the section `tocsin`, in whichever document, the file is Tocsin's own. Ignoring a part of it could leave the
   // server without logins.
   const isOwn = /^["']?tocsin["']? *:/m.test(source)
-  return decodeText(webConfig, { text: source, file, warn: isOwn ? undefined : warn })
+  const webConfig = object('the web configuration', sections, {
+    finish(value, _report, context) {
+      const verifiesCertificates = knowsClients(value.tlsServerConfig)
+      return { ...value, ...accessSettings(value, { verifiesCertificates, previous }, context) }
+    },
+  })
+  const { value, context } = decodeWithContext(webConfig, { text: source, file, warn: isOwn ? undefined : warn })
+  return { ...value, warnings: context.diagnostics.warnings }
 }

@@ -82,7 +82,8 @@ async function* checkAll(files: readonly string[], io: CliIo, options: LoadOptio
 async function check(name: string, text: Promise<string>, options: LoadOptions): Promise<CheckedFile> {
   try {
     const config = await loadConfigText(await text, name, options)
-    return { name, isValid: true, config, problems: config.warnings }
+    const web = config.overlay && (await import('../../api/web/web-overlay.ts')).parseWebSection(config.overlay)
+    return { name, isValid: true, config, problems: [...config.warnings, ...(web?.warnings ?? [])] }
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error
     const content = await text.catch(() => '')
@@ -98,9 +99,9 @@ async function checkWebConfig(name: string, text: string): Promise<CheckedFile> 
   const { parseWebConfig } = await import('../../api/web/web-config.ts')
   const { tlsOptions } = await import('../../api/web/tls.ts')
   try {
-    const { tlsServerConfig } = parseWebConfig(text, name)
+    const { tlsServerConfig, warnings } = parseWebConfig(text, name)
     if (tlsServerConfig.enabled) tlsOptions(tlsServerConfig)
-    return { name, isValid: true, problems: [] }
+    return { name, isValid: true, problems: warnings }
   } catch (error) {
     const hint = 'Check tls_server_config and the files it refers to.'
     const problems = error instanceof ConfigError ? error.problems : [fileProblem(name, errorMessage(error), hint)]
@@ -148,7 +149,9 @@ function summarize(checked: readonly CheckedFile[]): string {
 }
 
 function countWarnings(checked: readonly CheckedFile[]): number {
-  return checked.flatMap(({ config }) => config?.warnings ?? []).filter(({ severity }) => severity === 'warning').length
+  return checked
+    .flatMap(({ isValid, problems }) => (isValid ? problems : []))
+    .filter(({ severity }) => severity === 'warning').length
 }
 
 function count(number: number, what: string): string {

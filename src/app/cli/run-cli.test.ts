@@ -199,6 +199,20 @@ test.each([
   expect([outcome.code, outcome.stdout + outcome.stderr]).toEqual([code, expect.stringMatching(output)])
 })
 
+test('check-config warns of a name that no token has, also in an overlay, and does not print a token', async () => {
+  await using scratch = await scratchDirectory()
+  const token = 'hunter2'.repeat(5)
+  const section = `tocsin: { role_bindings: [{ role: admin, tokens: [${token}] }] }`
+  const main = await scratch.write('main.yml', 'route: { receiver: a }\nreceivers: [{ name: a }]')
+  const overlay = await scratch.write('overlay.yml', `web: { ${section} }`)
+  for (const files of [[await scratch.write('web.yml', section)], [main, `--config.overlay=${overlay}`]]) {
+    const { code, stdout, stderr } = await run(['check-config', ...files])
+    expect([code, stderr]).toEqual([0, expect.stringMatching(/\.yml:1:\d+: warning: tokens has an unknown name/)])
+    expect(stdout + stderr).not.toContain('hunter2')
+    expect((await run(['check-config', '--strict', ...files])).code).toBe(1)
+  }
+})
+
 test('ack alone suggests the query', async () => {
   const { code, stderr } = await run(['ack'])
   expect(code).toBe(1)

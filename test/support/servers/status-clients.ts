@@ -48,7 +48,9 @@ function http2Client(port: number, certificate?: KeyAndCertificate): ReturnType<
   const session = connectHttp2(`https://127.0.0.1:${port}`, { ca: authority.cert, ...certificate })
   const send = async ({ method, path, headers }: Sent): Promise<number> => {
     const stream = session.request({ ...headers, ':method': method, ':path': path }, { endStream: true })
-    const [response] = await once(stream, 'response')
+    // A stream that the server closes without a response emits no error.
+    const [response] = await Promise.race([once(stream, 'response'), once(stream, 'close')])
+    if (response === undefined) throw new Error('the stream was closed without a response')
     // Only the live stream is reset, because the server ends a session that resets more than 1,000 streams in a burst
     // (CVE-2023-44487).
     if (response['content-type'] === 'text/event-stream') stream.close()

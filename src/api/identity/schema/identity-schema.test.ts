@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { summarizeProblem } from '../../../platform/schema/config-error.ts'
 import { parseWebConfig } from '../../web/web-config.ts'
 
 const token = `{name: a, sha256: ${'a'.repeat(64)}}`
@@ -11,15 +12,14 @@ test.each([
   ['tokens: [{name: a, token: hunter2}]', 'unknown key "token"'],
   [`tokens: [${token}]`, 'no one has a role'],
   [`tokens: [${token}, ${token}]`, 'two tokens have the same sha256'],
-  ['role_bindings: [{role: admin, tokens: [hunter2]}]', 'tokens has an unknown name'],
-  ['role_bindings: [{role: admin, users: [a]}]', 'no users can log in'],
-  ['role_bindings: [{role: admin}]', 'applies to no one'],
+  ['trusted_proxy: {addresses: [], user_header: X-User}', 'no one has a role'],
+  ['trusted_proxy: {addresses: ["::1"], groups_header: X-Groups}', 'no one has a role'],
+  ['kubernetes: {audiences: [], issuer: "https://a.example"}', 'no one has a role'],
   [bound('role: root'), '"root" is not a role'],
   [bound('role: admin, matchers: [a=b]'), 'matchers do not restrict the role admin'],
   [bound('role: silencer, matchers: '), 'matchers is empty'],
   [bound('role: silencer, matchers: ["{}"]'), 'matchers is empty'],
   [bound('role: silencer, matcher: [a=b]'), 'unknown key "matcher"'],
-  [`${proxy}, role_bindings: [{role: admin, source: oidc, users: [a]}]`, 'the source oidc is not configured'],
   [
     `${proxy}, ${oidc(`session_secret: ${'a'.repeat(32)}`)}, role_bindings: [{role: admin, users: [a]}]`,
     'needs a source',
@@ -45,4 +45,21 @@ test.each([
   expect(parse).toThrow(message)
   expect(parse).toThrow(/web\.yml:1:\d+/)
   expect(parse).not.toThrow('hunter2')
+})
+
+test.each([
+  ['role_bindings: []', 'no one has a role'],
+  [`tokens: [${token}], role_bindings: `, 'no one has a role'],
+  ['role_bindings: [{role: admin, tokens: [hunter2]}]', 'tokens has an unknown name'],
+  ['role_bindings: [{role: admin, users: [a]}]', 'no users can log in'],
+  ['role_bindings: [{role: admin}]', 'applies to no one'],
+  ['role_bindings: [{role: admin, groups: []}]', 'applies to no one'],
+  [`${proxy}, role_bindings: [{role: admin, source: oidc, users: [a]}]`, 'the source oidc is not configured'],
+  ['trusted_proxy: {addresses: []}', 'no proxy is trusted'],
+  [`${bound('role: admin')}, trusted_proxy: {addresses: ["::1"], groups_header: X-Groups}`, 'needs user_header'],
+  [`${bound('role: admin')}, kubernetes: {audiences: [], issuer: "https://a.example"}`, 'accepts no token'],
+])('%s is accepted with a warning', (section, message) => {
+  const warnings = parseWebConfig(`tocsin: {${section}}`, 'web.yml').warnings.map(summarizeProblem)
+  expect(warnings).toEqual([expect.stringMatching(`^web\\.yml:1:\\d+: .*${message}`)])
+  expect(warnings.join()).not.toContain('hunter2')
 })

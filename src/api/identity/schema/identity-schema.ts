@@ -1,6 +1,5 @@
 // The schema of the section `tocsin` of the web configuration: who the clients are, and what they may do.
 
-import type { DecodeContext } from '../../../platform/schema/decode-context.ts'
 import { type Infer, member, optional } from '../../../platform/schema/field.ts'
 import { matchers } from '../../../platform/schema/fields/label-fields.ts'
 import { listOfEntries } from '../../../platform/schema/fields/list-of-entries.ts'
@@ -28,8 +27,10 @@ const roleBinding = object(
   {
     finish(value, report, context) {
       if (value.role === '') report('role', 'a role binding needs a role', `Add one of: ${roles.join(', ')}.`)
-      if (!namesUsers(value) && value.tokens.length === 0)
-        report(undefined, 'this role binding applies to no one', 'Add users, groups, tokens or all_users: true.')
+      if (!namesUsers(value) && value.tokens.length === 0) {
+        const hint = 'Remove it, or add users, groups, tokens or all_users: true.'
+        context.diagnostics.warn(context.positionOf(value), 'this role binding applies to no one', hint)
+      }
       const isBounded = value.matchers.length > 0
       if (isBounded && (value.role === 'admin' || value.role === 'viewer'))
         report('matchers', `matchers do not restrict the role ${value.role}`, 'Remove them, or use role: silencer.')
@@ -59,68 +60,36 @@ const rateLimit = object(
   },
 )
 
-export const identityConfig = object('tocsin', {
+const members = {
   tokens: member(listOfEntries(token), 'Bearer tokens.'),
   oidc: member(optional(oidc), 'Web UI login with OpenID Connect.'),
   kubernetes: member(optional(kubernetes), 'Kubernetes service account tokens.'),
   trusted_proxy: member(optional(trustedProxy), 'A reverse proxy whose headers identify the client.'),
   client_certificates: member(listOfEntries(clientCertificate), 'Users who have a TLS client certificate.'),
-  role_bindings: member(listOfEntries(roleBinding), 'Who has which role.'),
+  role_bindings: member(
+    listOfEntries(roleBinding),
+    'Who has which role. If the key has no entries, no one has a role.',
+  ),
   local_reload: member(
     boolean,
     "Whether to allow POST /-/reload without credentials from loopback, for example from the Prometheus Operator's sidecar.",
   ),
   silence_policy: member(listOfEntries(silenceRule), 'Rules for new and changed silences.'),
   rate_limit: member(optional(rateLimit), 'How many requests each client may send.'),
+}
+
+/** `hasRoles` says whether clients need a role. Without role bindings, no one then gets in. */
+export const identityConfig = object('tocsin', members, {
+  finish: (value, _report, context) => ({ ...value, hasRoles: context.hasKey(value, 'role_bindings') }),
 })
 
 export type IdentityConfig = Infer<typeof identityConfig>
 
-/** What the section depends on in the rest of the web configuration. */
-export interface OtherWebSettings {
-  readonly hasPasswords: boolean
-  /** Whether client certificates are verified, and only by the configured authorities. */
-  readonly verifiesCertificates: boolean
-}
-
-/** Reports settings that contradict each other, and would lock everyone out or give a role to the wrong user. */
-export function checkIdentityConfig(config: IdentityConfig, others: OtherWebSettings, context: DecodeContext): void {
-  const isConfigured = {
-    basic_auth_users: others.hasPasswords,
-    oidc: config.oidc !== undefined,
-    kubernetes: config.kubernetes !== undefined,
-    trusted_proxy: Boolean(config.trustedProxy?.userHeader),
-    client_certificates: config.clientCertificates.length > 0,
-  }
-  const sources = userSources.filter((source) => isConfigured[source])
-  if (isConfigured.client_certificates && !others.verifiesCertificates) {
-    const hint = 'In tls_server_config, set client_ca_file and client_auth_type: VerifyClientCertIfGiven.'
-    context.reportAt(config, 'client_certificates', 'client_certificates are not verified', hint)
-  }
-  const needsBindings = config.tokens.length > 0 || sources.some((source) => source !== 'basic_auth_users')
-  if (needsBindings && config.roleBindings.length === 0)
-    context.reportAt(config, 'role_bindings', 'no one has a role', 'Add role_bindings.')
-  if (new Set(config.tokens.map(({ sha256 }) => sha256?.reveal().toLowerCase())).size < config.tokens.length)
-    context.reportAt(config, 'tokens', 'two tokens have the same sha256', 'Create a token for each client.')
-  for (const binding of config.roleBindings) {
-    // The name is not quoted, because it may be the token itself.
-    if (binding.tokens.some((name) => !config.tokens.some((known) => known.name === name)))
-      context.reportAt(binding, 'tokens', 'tokens has an unknown name', 'Use the names in tocsin.tokens.')
-    const problem = namesUsers(binding) ? findSourceProblem(binding.source, sources) : undefined
-    if (problem !== undefined) context.reportAt(binding, 'source', ...problem)
-  }
-}
-
-/**
- * With several sources, someone who can choose a name at one of them could otherwise get the role of a user of another.
- */
-function findSourceProblem(source: string, configured: readonly string[]): readonly [string, string] | undefined {
-  if (configured.length === 0) return ['no users can log in', `Configure one of: ${userSources.join(', ')}.`]
-  const hint = `Set source to one of: ${configured.join(', ')}.`
-  if (source === '') return configured.length > 1 ? ['this role binding needs a source', hint] : undefined
-  return configured.includes(source) ? undefined : [`the source ${source} is not configured`, hint]
-}
-
-function namesUsers(binding: { users: readonly string[]; groups: readonly string[]; allUsers: boolean }): boolean {
+/** Whether a role binding is for users, and not only for tokens. */
+export function namesUsers(binding: {
+  users: readonly string[]
+  groups: readonly string[]
+  allUsers: boolean
+}): boolean {
   return binding.allUsers || binding.users.length > 0 || binding.groups.length > 0
 }

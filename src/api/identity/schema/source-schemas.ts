@@ -39,9 +39,12 @@ export const kubernetes = object(
     http_config: member(optional(httpClient), 'TLS and credentials for these requests.'),
   },
   {
-    finish(value, report) {
-      if (value.audiences.length === 0)
-        report('audiences', 'kubernetes needs audiences', 'Add the audience of the projected tokens, such as [tocsin].')
+    finish(value, report, context) {
+      if (value.audiences.length === 0) {
+        const hint = 'Add the audience of the projected tokens, such as [tocsin].'
+        if (!context.hasKey(value, 'audiences')) report('audiences', 'kubernetes needs audiences', hint)
+        else context.diagnostics.warn(context.positionOf(value, 'audiences'), 'kubernetes accepts no token', hint)
+      }
       if (countSet(value.apiServer, value.issuer) !== 1) {
         const hint = 'Use api_server for TokenReview, or issuer to verify signatures.'
         report(undefined, 'kubernetes needs exactly one of api_server and issuer', hint)
@@ -80,11 +83,17 @@ export const trustedProxy = object(
     groups_header: member(headerName, "The header containing the user's groups, separated by commas."),
   },
   {
-    finish(value, report) {
-      if (value.addresses.length === 0)
-        report('addresses', 'trusted_proxy needs addresses', "Add the proxy's addresses, such as [127.0.0.1].")
-      if (value.groupsHeader !== '' && value.userHeader === '')
-        report('user_header', 'groups_header needs user_header', 'Add user_header, such as X-Forwarded-Email.')
+    finish(value, report, context) {
+      const { diagnostics } = context
+      if (value.addresses.length === 0) {
+        const hint = "Add the proxy's addresses, such as [127.0.0.1]."
+        if (!context.hasKey(value, 'addresses')) report('addresses', 'trusted_proxy needs addresses', hint)
+        else diagnostics.warn(context.positionOf(value, 'addresses'), 'no proxy is trusted', hint)
+      }
+      if (value.groupsHeader !== '' && value.userHeader === '') {
+        const hint = 'Remove it, or add user_header, such as X-Forwarded-Email.'
+        diagnostics.warn(context.positionOf(value, 'groups_header'), 'groups_header needs user_header', hint)
+      }
       return value
     },
   },

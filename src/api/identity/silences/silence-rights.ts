@@ -3,28 +3,27 @@
 import type { Caller } from '../caller.ts'
 import { findGrant } from '../find-grant.ts'
 import type { Identity } from '../identity.ts'
+import { knownNames, type Logins } from '../known-names.ts'
 import { findMissingRole, unrestricted } from '../role.ts'
-import type { RoleBinding } from '../schema/identity-schema.ts'
 
 /** The parts of a caller by which silences are admitted. */
 export type SilenceRights = Pick<Caller, 'identity' | 'grant' | 'silencePolicy'>
 
-interface Rules {
-  readonly roleBindings?: readonly RoleBinding[]
-  readonly silencePolicy?: SilenceRights['silencePolicy']
-}
-
 /**
- * Returns the rights that an identity has by these rules, or why it may not silence at all.
+ * Returns the rights that an identity has in a web configuration, or why it may not silence at all.
  * @param identity undefined for what was saved before the server identified its clients. Only the policy applies to
  * that.
  */
 export function findSilenceRights(
   identity: Identity | undefined,
-  { roleBindings = [], silencePolicy = [] }: Rules = {},
+  logins: Logins,
 ): SilenceRights | { readonly refused: string } {
-  if (identity === undefined || roleBindings.length === 0) return { identity, grant: unrestricted, silencePolicy }
-  const grant = findGrant(identity, roleBindings)
+  const { tocsin } = logins
+  const silencePolicy = tocsin?.silencePolicy ?? []
+  if (identity === undefined || !tocsin?.hasRoles) return { identity, grant: unrestricted, silencePolicy }
+  // A role binding can outlast the token or the user that it names.
+  const canLogIn = knownNames(logins, identity.source)?.includes(identity.name) ?? true
+  const grant = canLogIn ? findGrant(identity, tocsin.roleBindings) : undefined
   if (grant !== undefined && findMissingRole(grant, 'silence') === undefined) return { identity, grant, silencePolicy }
   return { refused: `${identity.name} no longer has the role silencer: someone who has it must save the schedule` }
 }

@@ -66,7 +66,7 @@ export function savedScheduleAdmission(
 
 function currentRights({ savedBy }: Schedule, file: WebConfigFile): ReturnType<typeof findSilenceRights> {
   try {
-    return findSilenceRights(savedBy, file.load().config.tocsin)
+    return findSilenceRights(savedBy, file.load().config)
   } catch {
     return { refused: 'the file of --web.config.file is invalid' }
   }

@@ -4,6 +4,7 @@
 import type { Server } from 'node:http'
 import type { Socket } from 'node:net'
 import { Duplex } from 'node:stream'
+import type { TLSSocket } from 'node:tls'
 
 /**
  * Handles a request that the parser has rejected because of its URL. Returns false if the URL has no raw bytes to
@@ -12,7 +13,11 @@ import { Duplex } from 'node:stream'
  * decrypted.
  * @param packet the packet in which the parser has found the error
  */
-export function retryWithEscapedUrl(server: Server, socket: Socket, packet: Buffer): boolean {
+export function retryWithEscapedUrl(
+  server: Server,
+  socket: Socket & Partial<Pick<TLSSocket, 'authorized' | 'getPeerCertificate'>>,
+  packet: Buffer,
+): boolean {
   // Latin-1 has one character for each byte.
   const [head, method, url, rest] =
     /^([A-Z]+ )(\/\S*)( HTTP\/1\.1\r\n.*\r\n\r\n)$/s.exec(packet.toString('latin1')) ?? []
@@ -28,8 +33,14 @@ export function retryWithEscapedUrl(server: Server, socket: Socket, packet: Buff
       done(null)
     },
   })
+  // The access check asks the connection for the client's address and certificate.
+  const client = {
+    remoteAddress: socket.remoteAddress,
+    authorized: socket.authorized,
+    getPeerCertificate: socket.getPeerCertificate?.bind(socket),
+  }
   // Node.js documents that any duplex stream can be passed to a server as a connection.
-  server.emit('connection', Object.assign(connection, { remoteAddress: socket.remoteAddress }))
+  server.emit('connection', Object.assign(connection, client))
   connection.push(Buffer.from(method + escaped + headers, 'latin1'))
   return true
 }

@@ -38,7 +38,8 @@ function* entriesOf(config: WebConfig, tokenNames: ReadonlySet<string>): Generat
   const { basicAuthUsers, basicAuthExcludedPaths, tlsServerConfig: tls, tocsin } = config
   for (const [name, hash] of basicAuthUsers) yield [`user ${name}`, hash?.reveal()]
   for (const path of basicAuthExcludedPaths) yield [`excluded path ${path}`]
-  for (const name of tls.clientAllowedSans) yield [`allowed SAN ${name}`]
+  if (tls.clientAllowedSans !== undefined) yield ['client_allowed_sans']
+  for (const name of tls.clientAllowedSans ?? []) yield [`allowed SAN ${name}`]
   if (tls.clientAuthType !== '') yield [`client_auth_type ${tls.clientAuthType}`]
   if (tls.clientCa !== '' || tls.clientCaFile !== '') yield ['client_ca', [tls.clientCa, tls.clientCaFile]]
   if (tocsin === undefined) return

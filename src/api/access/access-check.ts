@@ -9,6 +9,7 @@ import { isWrite } from '../api-route.ts'
 import type { Caller } from '../identity/caller.ts'
 import { sendTextResponse } from '../response/send-response.ts'
 import type { AccessPlugins } from '../server.ts'
+import { acceptsClient } from '../web/tls.ts'
 import { AccessControl, type AccessControlOptions } from './access-control.ts'
 import type { AccessRequest } from './access-request.ts'
 import { certificateSubject } from './certificate-subject.ts'
@@ -104,6 +105,7 @@ function accessRequest(request: FastifyRequest, routePrefix: string): AccessRequ
     // A closed connection has no address.
     peer: request.ip ?? '',
     certificateSubject: () => certificateSubject(raw.socket),
+    satisfiesTls: (tls) => acceptsClient(tls, raw.socket),
     signal: request.signal,
   }
 }

@@ -29,6 +29,7 @@ async function setUp(text: string) {
       rawHeaders: [],
       peer: '127.0.0.1',
       certificateSubject: () => undefined,
+      satisfiesTls: () => true,
       signal,
     })
   return { check, clock, path, file, [Symbol.asyncDispose]: () => directory[Symbol.asyncDispose]() }
@@ -86,6 +87,15 @@ test('probes need no password, even while someone edits the file', async () => {
   expect(await statuses()).toEqual([undefined, 429, 429])
   writeFileSync(path, `${users}basic_auth_excl`)
   expect(await statuses()).toEqual([undefined, 429, 429])
+})
+
+test.each([
+  ['a line break', `|\n    ${hashSync('secret', 4)}\n`],
+  ['blanks', `"${hashSync('secret', 4)} \\t\\r\\n"`],
+])('a password hash may end with %s', async (_, hash) => {
+  await using fixture = await setUp(`basic_auth_users:\n  alice: ${hash}`)
+  const wrong = `Basic ${btoa('alice:other')}`
+  expect([(await fixture.check(alice)).refusal, (await fixture.check(wrong)).refusal?.status]).toEqual([undefined, 401])
 })
 
 test('a file that does not exist', () => {

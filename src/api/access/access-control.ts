@@ -78,7 +78,13 @@ export class AccessControl implements AsyncDisposable {
     if (!isRepeated && this.#rateLimiter?.tryAcquire() === false)
       return { headers: {}, refusal: errorText(429, 'Too Many Requests') }
     const headers = headersOf(config)
-    const decision = this.#authorizer && (await this.#authorizer.check(request))
+    const tls = this.#options.file.portTls
+    // The handshake lets such a client pass, because only its request shows whether it has a login or needs none.
+    const lacksCertificate = tls?.clientAllowedSans !== undefined && !request.satisfiesTls(tls)
+    if (lacksCertificate && !config.needsLogin) return { headers, refusal: this.#askForCertificate(request) }
+    // A certificate that is not allowed is no login either.
+    const credentials = lacksCertificate ? { ...request, certificateSubject: () => undefined } : request
+    const decision = this.#authorizer && (await this.#authorizer.check(credentials))
     if (decision !== undefined) return { ...decision, headers: { ...headers, ...decision.headers } }
     const refusal = await this.#checkPassword(config, request)
     return refusal === undefined ? { headers } : { headers, refusal }
@@ -103,6 +109,13 @@ export class AccessControl implements AsyncDisposable {
     if (!this.#config.tocsin?.localReload || method !== 'POST' || route !== '/-/reload') return false
     const isPassedOn = ['x-forwarded-for', 'forwarded', 'x-real-ip', 'origin'].some((name) => name in headers)
     return !isPassedOn && /^(?:::1$|(?:::ffff:)?127\.)/.test(peer)
+  }
+
+  #askForCertificate({ peer }: AccessRequest): TextResponse {
+    const message = 'send a client certificate with a name from client_allowed_sans'
+    const client = { address: peer, identity: undefined }
+    this.#options.bus.emit({ type: 'access denied', client, reason: 'invalid credentials', message })
+    return errorText(401, `Unauthorized: ${message}`)
   }
 
   async #checkPassword(config: WebConfig, { headers, peer, signal }: AccessRequest): Promise<TextResponse | undefined> {

@@ -4,6 +4,7 @@ import type { Requirement } from '../api-route.ts'
 import type { Caller } from '../identity/caller.ts'
 import type { ProxiedRequest } from '../identity/trusted-proxy.ts'
 import type { TextResponse } from '../response/text-response.ts'
+import type { TlsServerConfig } from '../web/web-config.ts'
 
 /** The parts of a request that decide about access. */
 export interface AccessRequest extends ProxiedRequest {
@@ -17,6 +18,8 @@ export interface AccessRequest extends ProxiedRequest {
   readonly host: string
   /** Returns the subject of the client's certificate, if it has a verified one. */
   readonly certificateSubject: () => string | undefined
+  /** Whether the client's certificate, or its lack of one, satisfies these settings. */
+  readonly satisfiesTls: (config: TlsServerConfig) => boolean
   /** Aborts when the client has closed its connection. */
   readonly signal: AbortSignal
 }

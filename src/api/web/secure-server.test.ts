@@ -158,9 +158,9 @@ describe('client certificates', () => {
 
   test.each([
     ['NoClientCert', 'ok', 'ok', 'ok', 'ok'],
-    ['RequestClientCert', 'ok', 'ok', 'refused', 'ok'],
+    ['RequestClientCert', '401', 'ok', 'refused', 'ok'],
     ['RequireAnyClientCert', 'refused', 'ok', 'refused', 'ok'],
-    ['VerifyClientCertIfGiven', 'ok', 'ok', 'refused', 'refused'],
+    ['VerifyClientCertIfGiven', '401', 'ok', 'refused', 'refused'],
     ['RequireAndVerifyClientCert', 'refused', 'ok', 'refused', 'refused'],
   ])(
     '%s: without certificate %s, with one %s, with another name %s, of another authority %s',
@@ -169,10 +169,23 @@ describe('client certificates', () => {
       await using server = await webServer(`tls_server_config: {${clients}${files}, client_auth_type: ${type}}\n`)
       const outcomes: string[] = []
       for (const client of [undefined, allowed, otherName, otherAuthority])
-        outcomes.push((await getTls(server.port, client)) === 'refused' ? 'refused' : 'ok')
+        outcomes.push((await getTls(server.port, client)).replace('first ', '').replace('200', 'ok'))
       expect(outcomes).toEqual(expected)
     },
   )
+
+  test('also count for a URL with raw UTF-8', async () => {
+    const clients =
+      'client_ca_file: ca.pem, client_auth_type: VerifyClientCertIfGiven, client_allowed_sans: [good.example]'
+    await using server = await webServer(`tls_server_config: {${files}, ${clients}}\n`)
+    const get = (client?: KeyAndCertificate): Promise<string> =>
+      sendRaw(
+        connectTls({ host: '127.0.0.1', port: server.port, ca: authority.cert, ...client }),
+        'GET /api/v2/alerts?filter=name="é" HTTP/1.1\r\nhost: x\r\n\r\n',
+      )
+    expect(await get(allowed)).toMatch(/^HTTP\/1\.1 200 /)
+    expect(await get()).toMatch(/^HTTP\/1\.1 401 .*client_allowed_sans/s)
+  })
 
   // This works because of an undocumented property of Node.js' TLS server: see docs/HAZARDS.md.
   test('can become required while the server runs', async () => {

@@ -15,7 +15,7 @@ import type { TLSSocket } from 'node:tls'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { setServerContext } from '../../platform/network/set-server-context.ts'
 import type { HttpLimits } from '../http-limits.ts'
-import { acceptsClient, asksForCertificate, hasLostAuthority } from './tls.ts'
+import { asksForCertificate, checkClient, hasLostAuthority } from './tls.ts'
 import type { WebConfigFile, WebSettings } from './web-config-file.ts'
 
 export interface SecureServerOptions {
@@ -42,7 +42,7 @@ export function createSecureServer({
   const tlsOptions = {
     handshakeTimeout: limits.headersTimeout,
     requestCert: asksForCertificate(current.config.tlsServerConfig),
-    // `acceptsClient` checks client certificates instead, because Node.js supports only two of the six values of
+    // `checkClient` checks client certificates instead, because Node.js supports only two of the six values of
     // client_auth_type.
     rejectUnauthorized: false,
   }
@@ -57,7 +57,7 @@ export function createSecureServer({
   // the TLS handshake.
   secure.prependListener('connection', () => webConfig.load())
   secure.prependListener('secureConnection', (socket: TLSSocket) => {
-    if (acceptsClient(current.config.tlsServerConfig, socket)) {
+    if (checkClient(current.config.tlsServerConfig, socket) !== 'refused') {
       if (socket.alpnProtocol !== 'h2') keepWhileOpen(sockets, socket)
       return
     }
@@ -93,7 +93,7 @@ export function createSecureServer({
     Object.assign(secure, { requestCert: asksForCertificate(config) })
     // Prometheus keeps a connection for days. Only a new handshake can show whether its authority is still trusted.
     const isOutdated = (socket: TLSSocket): boolean =>
-      (isTrustReduced && socket.authorized) || !acceptsClient(config, socket)
+      (isTrustReduced && socket.authorized) || checkClient(config, socket) === 'refused'
     for (const socket of sockets) if (isOutdated(socket)) socket.destroy()
     // The session is destroyed and not its socket, because only that ends the running requests at once.
     for (const session of sessions) if (!session.destroyed && isOutdated(session.socket as TLSSocket)) session.destroy()

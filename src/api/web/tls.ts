@@ -2,6 +2,7 @@
 
 import { constants } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import type { Socket } from 'node:net'
 import {
   createSecureContext,
   type PeerCertificate,
@@ -83,20 +84,32 @@ export function asksForCertificate(config: TlsServerConfig): boolean {
   return config.clientAuthType !== '' && config.clientAuthType !== 'NoClientCert'
 }
 
-/** Whether a client satisfies client_auth_type and client_allowed_sans. */
-export function acceptsClient(
-  config: TlsServerConfig,
-  socket: Pick<TLSSocket, 'authorized' | 'getPeerCertificate'>,
-): boolean {
-  if (!asksForCertificate(config)) return true
+/** A connection. That of an HTTP/2 request loses the properties of TLS when it is closed. */
+type ClientSocket = Socket & Partial<Pick<TLSSocket, 'authorized' | 'getPeerCertificate'>>
+
+/**
+ * Checks a client against client_auth_type and client_allowed_sans.
+ * @returns `needs login` if certificates are optional, and the client has none that client_allowed_sans could allow
+ */
+export function checkClient(config: TlsServerConfig, socket: ClientSocket): 'accepted' | 'needs login' | 'refused' {
+  if (!asksForCertificate(config)) return 'accepted'
+  const { clientAuthType: type, clientAllowedSans: allowed } = config
+  const isOptional = type === 'RequestClientCert' || type === 'VerifyClientCertIfGiven'
   // getPeerCertificate returns an empty object if the client has sent no certificate.
-  const certificate: Partial<PeerCertificate> = socket.getPeerCertificate() ?? {}
-  const hasCertificate = certificate.raw !== undefined
-  const type = config.clientAuthType
-  if (!hasCertificate) return type === 'RequestClientCert' || type === 'VerifyClientCertIfGiven'
-  if (verifiesClients(config) && !socket.authorized) return false
-  if (config.clientAllowedSans.length === 0) return true
-  return parseAlternativeNames(certificate.subjectaltname ?? '').some((name) => config.clientAllowedSans.includes(name))
+  const certificate: Partial<PeerCertificate> = socket.getPeerCertificate?.() ?? {}
+  if (certificate.raw === undefined) {
+    if (!isOptional) return 'refused'
+    return allowed === undefined ? 'accepted' : 'needs login'
+  }
+  if (verifiesClients(config) && !socket.authorized) return 'refused'
+  if (allowed === undefined) return 'accepted'
+  if (parseAlternativeNames(certificate.subjectaltname ?? '').some((name) => allowed.includes(name))) return 'accepted'
+  return isOptional && allowed.length === 0 ? 'needs login' : 'refused'
+}
+
+/** Whether a client may use a port that has no logins. */
+export function acceptsClient(config: TlsServerConfig, socket: ClientSocket): boolean {
+  return checkClient(config, socket) === 'accepted'
 }
 
 /** Whether a client certificate that was verified with `before` might not be with `after`. */

@@ -10,7 +10,7 @@ import { summarizeProblem } from '../../platform/schema/config-error.ts'
 import { readConfigText, type Warn } from '../../platform/schema/decode-text.ts'
 import type { AccessSettings } from './access-settings.ts'
 import { asksForCertificate, tlsFiles, tlsOptions } from './tls.ts'
-import { parseWebConfig, type WebConfig } from './web-config.ts'
+import { parseWebConfig, type TlsServerConfig, type WebConfig } from './web-config.ts'
 import { parseWebSection, type WebSection } from './web-overlay.ts'
 
 const retryPause: Duration = second
@@ -56,6 +56,7 @@ export class WebConfigFile {
   readonly #hadTlsAtStart: boolean
   readonly #listeners = new Set<(settings: WebSettings) => void>()
   #loaded: LoadedSettings
+  #portTls: TlsServerConfig | undefined
   /** When the files were last loaded, if that has failed. */
   #failedAt: Instant | undefined
 
@@ -68,6 +69,7 @@ export class WebConfigFile {
     this.#file = file
     this.#loaded = loadSettings(file, options)
     this.#hadTlsAtStart = hasTls(this.#loaded)
+    if (this.#hadTlsAtStart) this.#portTls = this.#loaded.settings.config.tlsServerConfig
   }
 
   /**
@@ -103,6 +105,11 @@ export class WebConfigFile {
     return () => this.#listeners.delete(listener)
   }
 
+  /** The TLS settings that the ports apply, also while a restart is pending. Undefined if they use plain HTTP. */
+  get portTls(): TlsServerConfig | undefined {
+    return this.#portTls
+  }
+
   /** Why the present files are not in force. Undefined if they are. */
   get problem(): string | undefined {
     this.load()
@@ -119,6 +126,7 @@ export class WebConfigFile {
     const isSwitched = hasTls(loaded) !== hasTls(this.#loaded) && hasTls(loaded) !== this.#hadTlsAtStart
     const isNew = loaded.settings !== this.#loaded.settings
     this.#loaded = loaded
+    if (this.#hadTlsAtStart && hasTls(loaded)) this.#portTls = loaded.settings.config.tlsServerConfig
     if (isNew) for (const listener of this.#listeners) listener(loaded.settings)
     if (isSwitched) this.#options.onTlsSwitched?.(hasTls(loaded))
     if (hasChanged) this.#options.onProblem?.()

@@ -50,6 +50,19 @@ rate_limit: {interval: 1m30s, burst: 5}
   expect(config.basicAuthUsers.get('alice')?.reveal()).toBe(hash)
 })
 
+test.each([
+  ['client_allowed_sans: [a]', ['client_allowed_sans has no effect, because no client is asked for a certificate']],
+  [
+    'client_auth_type: RequestClientCert, client_allowed_sans: ',
+    ['client_allowed_sans has no value, so every name is allowed'],
+  ],
+  ['client_auth_type: RequestClientCert, client_allowed_sans: []', []],
+  ['client_allowed_sans: []', []],
+])('the warnings for %s', (keys, messages) => {
+  const { warnings } = parseWebConfig(`tls_server_config: {cert_file: x, key_file: y, ${keys}}`, 'web.yml')
+  expect(warnings.map(({ message }) => message)).toEqual(messages)
+})
+
 describe('is refused', () => {
   test.each([
     ['foo: 1', 'unknown key "foo"'],

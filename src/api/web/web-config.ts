@@ -4,11 +4,12 @@
 import type { Problem } from '../../platform/schema/config-error.ts'
 import { decodeWithContext, type Warn } from '../../platform/schema/decode-text.ts'
 import { checked, type Field, type Infer, member, optional } from '../../platform/schema/field.ts'
-import { listOrEmpty, mapOf } from '../../platform/schema/fields/collection-fields.ts'
+import { list, listOrEmpty, mapOf } from '../../platform/schema/fields/collection-fields.ts'
 import { boolean, goDuration, integer } from '../../platform/schema/fields/number-fields.ts'
 import { type Decoded, initialValues, object } from '../../platform/schema/fields/object.ts'
 import { choice, filePath, secret, text } from '../../platform/schema/fields/text-fields.ts'
 import { tlsVersions } from '../../platform/schema/http-client/tls.ts'
+import { Secret } from '../../platform/schema/secret.ts'
 import { identityConfig } from '../identity/schema/identity-schema.ts'
 import { type AccessSettings, accessSettings } from './access-settings.ts'
 import { cipherNames, curveNames } from './tls-names.ts'
@@ -56,12 +57,26 @@ export const tlsServerConfig = object(
       },
     ),
     client_allowed_sans: member(
-      listOrEmpty(text),
-      'Subject alternative names. A client certificate must have one of them.',
+      list(text),
+      'Subject alternative names. A client certificate must have one of them, so an empty list accepts none.',
     ),
   },
   {
-    finish(value, complain) {
+    finish(value, complain, context) {
+      const needsNoCertificate = value.clientAuthType === '' || value.clientAuthType === 'NoClientCert'
+      const warnOfNames = (message: string, hint: string): void =>
+        context.diagnostics.warn(
+          context.positionOf(value, 'client_allowed_sans'),
+          `client_allowed_sans ${message}`,
+          hint,
+        )
+      if (needsNoCertificate && value.clientAllowedSans?.length)
+        warnOfNames(
+          'has no effect, because no client is asked for a certificate',
+          'Set client_auth_type: RequireAndVerifyClientCert.',
+        )
+      if (!needsNoCertificate && value.clientAllowedSans === undefined && context.hasKey(value, 'client_allowed_sans'))
+        warnOfNames('has no value, so every name is allowed', 'Write [] to allow none, or remove the key.')
       const used = [value.cert, value.certFile, value.keyFile, value.clientCaFile, value.clientCa, value.clientAuthType]
       const enabled = value.key !== undefined || used.some((part) => part !== '')
       if (!enabled) return { ...value, enabled }
@@ -69,7 +84,6 @@ export const tlsServerConfig = object(
         complain(undefined, 'missing one of cert or cert_file', 'Add the certificate of the server.')
       if (value.key === undefined && value.keyFile === '')
         complain(undefined, 'missing one of key or key_file', 'Add the private key of the certificate.')
-      const needsNoCertificate = value.clientAuthType === '' || value.clientAuthType === 'NoClientCert'
       if ((value.clientCa !== '' || value.clientCaFile !== '') && needsNoCertificate) {
         complain(
           value.clientCaFile === '' ? 'client_ca' : 'client_ca_file',
@@ -108,7 +122,16 @@ const headers: Field<ReadonlyMap<string, string>> = checked(mapOf(text), (found)
 
 const bcryptHash = /^\$2[aby]?\$(?:0[4-9]|[12]\d|3[01])\$[./A-Za-z0-9]{53}$/
 
-const users = checked(mapOf(secret), (found) => {
+/** White space at the end is dropped. YAML's `|` adds a line break, and Go's bcrypt reads no further than the hash. */
+const passwordHash: Field<Secret | undefined> = {
+  ...secret,
+  decode(node, context) {
+    const hash = secret.decode(node, context)
+    return hash && new Secret(hash.reveal().trimEnd())
+  },
+}
+
+const users = checked(mapOf(passwordHash), (found) => {
   for (const [name, hash] of found) {
     if (!bcryptHash.test(hash?.reveal() ?? ''))
       return [`the password of ${JSON.stringify(name)} is not a bcrypt hash`, 'Create one with: htpasswd -nBC 10 ""']

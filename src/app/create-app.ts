@@ -172,20 +172,25 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
 
   await installed.install(features, { ...parts, api, webConfig: web.file, installed, options, ports })
   metrics.add(installed)
-  membership.join(
-    await joinCluster(options, ports, {
+  await joinCluster(
+    options,
+    ports,
+    {
       clock: ports.clock,
       bus,
       logger,
       random,
       scheduler,
       storage,
+      membership,
+      web,
       tables: sharedTables(options, parts),
       version: build.version,
       configHash: () => membership.configHash,
-      hasLogins: web.hasLogins(),
+      hasImported: installed.all.some(({ hasImported }) => hasImported),
       correctClock: (by) => clock.correct(by),
-    }),
+    },
+    opened,
   )
   await coordinator.load()
   installed.announce('start')

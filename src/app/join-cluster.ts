@@ -4,6 +4,7 @@ import { hostname } from 'node:os'
 import type { Cluster, ClusterContext, SharedTable } from '../cluster/cluster.ts'
 import { type ClusterSource, clusterMetrics } from '../cluster/cluster-metrics.ts'
 import { clusterOfOne } from '../cluster/cluster-of-one.ts'
+import { JoinedMarker } from '../cluster/gossip/joined-marker.ts'
 import { expectsOtherInstances, type Membership } from '../cluster/membership.ts'
 import { announceToAll } from '../cluster/redis/announce-to-all.ts'
 import { AlertEnds } from '../cluster/tables/alert-ends.ts'
@@ -13,33 +14,79 @@ import { sharedRecords } from '../cluster/tables/shared-records.ts'
 import { sharedSilences } from '../cluster/tables/shared-silences.ts'
 import type { Services } from '../features/feature.ts'
 import { joinHostPort } from '../formats/go/host-port.ts'
+import { type Duration, second } from '../model/time/instant.ts'
+import { every } from '../platform/event-loop/clock.ts'
 import { HostResolver } from '../platform/network/dns/host-resolver.ts'
 import type { MetricGroup } from '../platform/telemetry/exposition.ts'
 import type { ClusterOptions, Options } from './options.ts'
 import type { Ports } from './ports.ts'
+import type { WebAccess } from './web-access.ts'
+import { webHost } from './web-host.ts'
 
 type JoinContext = ClusterContext & Pick<Services, 'logger' | 'storage'>
 
+interface JoinOptions extends JoinContext {
+  readonly membership: Membership
+  readonly web: WebAccess
+  /** Whether this start has imported the files of an Alertmanager, whose replicas may still be running. */
+  readonly hasImported: boolean
+}
+
+/** How often a server whose cluster port is open by default checks whether logins were added. */
+const loginCheckInterval: Duration = second
+
 /**
  * Starts to look for the other instances, unless clustering is disabled. Instances can read all alerts and create any
- * silence without a login. A server with logins therefore opens its cluster port only if a flag asks for a cluster, and
- * warns if everyone can join.
+ * silence without a login. So unless a flag asks for a cluster, the cluster port uses the address of the web port, and
+ * is closed if that port needs a login. The timer that watches for new logins is added to `opened`.
  */
 export async function joinCluster(
   options: Options,
   ports: Ports,
-  { hasLogins, ...context }: JoinContext & { readonly hasLogins: boolean },
-): Promise<Cluster> {
-  const { bus, clock } = context
-  if (hasLogins && options.cluster?.isRequested === false) {
-    const address = joinHostPort(options.cluster.listenAddress)
-    bus.emit({ type: 'cluster port closed', address })
-    // The instance counts as an instance, so that rules about the metrics of the cluster still find one.
-    return { ...clusterOfOne({ name: options.cluster.peerName, address, since: clock.now() }), state: 'disabled' }
+  { membership, web, hasImported, ...context }: JoinOptions,
+  opened: AsyncDisposableStack,
+): Promise<void> {
+  const { bus, clock, storage } = context
+  const flags = options.cluster
+  if (flags === undefined || flags.isRequested) {
+    membership.join(await openRequestedCluster(options, ports, context))
+    if (web.hasLogins() && membership.cluster.isOpenToAll) bus.emit({ type: 'cluster port unprotected' })
+    return
   }
-  const cluster = await openRequestedCluster(options, ports, context)
-  if (hasLogins && cluster.isOpenToAll) bus.emit({ type: 'cluster port unprotected' })
-  return cluster
+
+  const address = joinHostPort(flags.listenAddress)
+  const warnIfReplicasExpected = (): void => {
+    if (hasImported || new JoinedMarker(storage).wasSet)
+      bus.emit({ type: 'cluster flag missing', flag: `--cluster.listen-address=${address}` })
+  }
+  const workAlone = (): void => {
+    // The instance counts as an instance, so that rules about the metrics of the cluster still find one.
+    membership.join({ ...clusterOfOne({ name: flags.peerName, address, since: clock.now() }), state: 'disabled' })
+    bus.emit({ type: 'cluster port closed', address })
+    warnIfReplicasExpected()
+  }
+  if (web.hasLogins()) return workAlone()
+
+  const host = await webHost(options.web.listenAddresses)
+  if (host !== undefined) warnIfReplicasExpected()
+  const listenAddress = { ...flags.listenAddress, host: host ?? flags.listenAddress.host }
+  const cluster = await openRequestedCluster({ ...options, cluster: { ...flags, listenAddress } }, ports, context)
+  membership.join(cluster)
+  if (web.file === undefined || !cluster.isOpenToAll) return
+
+  const loginCheck = every(clock, loginCheckInterval, () => {
+    // Flushes wait for a cluster that is settling, and would wait for ever if it were closed.
+    if (!web.hasLogins() || cluster.turns.settling?.() !== undefined) return
+    loginCheck.cancel()
+    if (cluster.members.length > 1) {
+      // Splitting a running cluster would duplicate every notification, so the port stays open until the next start.
+      bus.emit({ type: 'cluster port unprotected' })
+      return warnIfReplicasExpected()
+    }
+    workAlone()
+    void cluster[Symbol.asyncDispose]()
+  })
+  opened.defer(() => loginCheck.cancel())
 }
 
 async function openRequestedCluster(

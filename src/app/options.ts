@@ -91,10 +91,7 @@ export interface WebOptions {
 export interface ClusterOptions extends GossipOptions {
   /** The path of the file from --cluster.tls-config, or '' for a cluster without TLS. */
   readonly tlsConfigFile: string
-  /**
-   * False if the command line has no --cluster.* flag. Like Alertmanager, Tocsin then listens for instances all the
-   * same.
-   */
+  /** False if the command line has no --cluster.* flag. The web port then decides where the cluster listens. */
   readonly isRequested: boolean
 }
 

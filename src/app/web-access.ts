@@ -1,6 +1,7 @@
 // Opens what --web.config.file enables: TLS, logins and permissions.
 
 import type { AccessPlugins } from '../api/server.ts'
+import type { WebConfig } from '../api/web/web-config.ts'
 import type { WebConfigFile } from '../api/web/web-config-file.ts'
 import type { Services } from '../features/feature.ts'
 import { WorkerPool } from '../platform/event-loop/workers/worker-pool.ts'
@@ -12,6 +13,7 @@ export interface WebAccess {
   /** Undefined without that flag and --config.overlay, as is `access`. */
   readonly file?: WebConfigFile
   readonly access?: AccessPlugins
+  /** Whether clients of the web port currently need a login or a certificate. */
   readonly hasLogins: () => boolean
 }
 
@@ -48,5 +50,12 @@ export async function openWebAccess(
     isOverlayOptional,
     comparePassword: (input, signal) => logins.run('comparePassword', input, { signal }),
   })
-  return { file, access, hasLogins: access.hasLogins }
+  return { file, access, hasLogins: () => access.hasLogins() || needsCredentials(file.load().config) }
+}
+
+/** Also covers a change of the file that the access control will apply only at the next request. */
+function needsCredentials({ needsLogin, tlsServerConfig: tls }: WebConfig): boolean {
+  const isOptional = tls.clientAuthType === 'RequestClientCert' || tls.clientAuthType === 'VerifyClientCertIfGiven'
+  const needsCertificate = isOptional ? tls.clientAllowedSans !== undefined : tls.clientAuthType.startsWith('Require')
+  return needsCertificate || needsLogin
 }

@@ -65,7 +65,7 @@ export class Membership {
     return this.#differing
   }
 
-  /** Must be called before the first configuration is loaded, and thus before anything is sent. */
+  /** Must first be called before a configuration is loaded, and thus before anything is sent. */
   join(cluster: Cluster): void {
     this.#cluster = cluster
     if (cluster.members.length > 1) this.#beginComparisons()

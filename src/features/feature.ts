@@ -94,6 +94,8 @@ export interface Contribution {
   readonly explanation?: ExplanationSection
   /** Parts of the configuration that are not files. At most one feature has them. */
   readonly configResources?: ListResources
+  /** Whether the feature has just imported the data of an Alertmanager. */
+  readonly hasImported?: boolean
   /** At most one feature has it. */
   readonly tracer?: Tracer
   /** Returns the conditions of src/model/conditions.ts that hold, as far as only this feature knows them. */

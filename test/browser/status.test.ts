@@ -317,6 +317,17 @@ test('a cluster port that goes around the logins causes a warning', async () => 
   expect(await seriousFaults(opened.page)).toEqual([])
 })
 
+test('a cluster port that may keep the replicas of an Alertmanager out names the missing flag', async () => {
+  await using opened = await open()
+  const { page } = opened
+  const missingClusterFlag = '--cluster.listen-address=0.0.0.0:9094'
+  const operation = await (await fetch(`${router.url}/api/tocsin/v1/operation`)).json()
+  await page.route('**/v1/operation', (route) => route.fulfill({ json: { ...operation, missingClusterFlag } }))
+  await page.reload()
+  await page.getByRole('heading', { name: 'Replicas may be unable to join' }).waitFor()
+  await page.getByText(missingClusterFlag).waitFor()
+})
+
 test('axe reports nothing serious on a phone', async () => {
   const viewport = { width: 360, height: 740 }
   await using opened = await open({ viewport })

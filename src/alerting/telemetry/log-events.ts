@@ -276,6 +276,10 @@ function logCluster({ logger }: LogListenerOptions): Listeners {
           hint: `To open it, set --cluster.listen-address=${address}, and protect it with --cluster.tls-config.`,
         },
       ),
+    'cluster flag missing': ({ flag }) =>
+      logger.warn('Replicas may be unable to join: without a --cluster.* flag, the web port limits who can connect', {
+        hint: `If this server has replicas, add ${flag}. Otherwise, add --cluster.listen-address= with an empty value.`,
+      }),
     'cluster port unprotected': () =>
       logger.warn('Whoever reaches the cluster port can read all alerts and create any silence without a login', {
         hint: 'Set --cluster.tls-config to a file with client_ca_file and client_auth_type: RequireAndVerifyClientCert.',

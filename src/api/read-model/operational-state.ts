@@ -39,6 +39,8 @@ export interface OperationalStatus {
   /** Why requests to Kubernetes fail. */
   readonly kubernetesProblem?: string | undefined
   readonly areResourcesMissing?: boolean
+  /** The flag without which replicas may be unable to join. Undefined once one has joined. */
+  readonly missingClusterFlag?: string | undefined
   /** Whether the disk does not respond. */
   readonly isStalled?: boolean
   readonly quarantined: readonly QuarantinedData[]
@@ -67,6 +69,12 @@ export class OperationalState implements Disposable {
       }),
       bus.on('alert received ended', ({ behind, isExtended }) => {
         if (isExtended) this.#state = { ...this.#state, clockDifference: { at: clock.now(), behind } }
+      }),
+      bus.on('cluster flag missing', ({ flag }) => {
+        this.#state = { ...this.#state, missingClusterFlag: flag }
+      }),
+      bus.on('cluster changed', ({ change, isSelf }) => {
+        if (change === 'joined' && !isSelf) this.#state = { ...this.#state, missingClusterFlag: undefined }
       }),
       bus.on('storage stalled', ({ isStalled }) => {
         this.#state = { ...this.#state, isStalled }

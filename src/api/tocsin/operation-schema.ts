@@ -33,6 +33,7 @@ export const WireOperation = w.component('Operation', 'The response of GET /api/
     "The minimum difference between the clocks of this server and of a client, in seconds. Present if, in the last ten minutes, a client has posted alerts that it regards as firing, but that had already ended according to this server's clock.",
   ),
   defaultExternalURL: w.optional(w.text, 'Present if `--web.external-url` is not set: the URL with which links in notifications begin. It has the host name of the machine.'),
+  missingClusterFlag: w.optional(w.text, 'Present if the server probably has replicas, but the settings of its web port may keep them out: the flag that lets them join.'),
   config: w.object({
     loaded: w.optional(w.object({ at: w.time, file: w.text, warnings: w.list(w.text) })),
     refused: w.optional(

@@ -16,7 +16,13 @@ export interface OperationSection {
 
 export function operationOf(deps: Pick<ApiDeps, 'clock' | 'cluster' | 'operation' | 'startedAt'>): WireOperation {
   const { directory, problem, loaded, refused, quarantined, quarantinedFiles, clockDifference } = deps.operation()
-  const { parts = [], kubernetesProblem, areResourcesMissing, defaultExternalURL } = deps.operation()
+  const {
+    parts = [],
+    kubernetesProblem,
+    areResourcesMissing,
+    defaultExternalURL,
+    missingClusterFlag,
+  } = deps.operation()
   const now = deps.clock.now()
   const cluster = deps.cluster()
   const hasWrongClock = clockDifference !== undefined && clockDifference.at > now - 10 * minute
@@ -25,6 +31,7 @@ export function operationOf(deps: Pick<ApiDeps, 'clock' | 'cluster' | 'operation
     startedAt: isoTime(deps.startedAt),
     ...(hasWrongClock && { clockDifference: Math.round(clockDifference.behind / second) }),
     ...(defaultExternalURL !== undefined && { defaultExternalURL }),
+    ...(missingClusterFlag !== undefined && { missingClusterFlag }),
     config: {
       ...(loaded === undefined ? {} : { loaded: { ...loaded, at: isoTime(loaded.at) } }),
       ...(refused === undefined ? {} : { refused: { ...refused, at: isoTime(refused.at) } }),

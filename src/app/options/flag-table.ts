@@ -170,7 +170,7 @@ export const serverFlags = {
   }),
   'cluster.listen-address': text({
     default: '0.0.0.0:9094',
-    help: "Address to listen on for other replicas. An empty value disables clustering. If Tocsin's logins are configured, the port stays closed unless a --cluster.* flag is given.",
+    help: 'Address to listen on for other replicas. An empty value disables clustering. Without any --cluster.* flag, the host is that of the web port, and the port stays closed if the web port needs a login or a certificate.',
   }),
   'cluster.advertise-address': text({
     placeholder: 'ADDRESS',

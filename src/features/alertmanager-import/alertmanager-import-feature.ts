@@ -9,6 +9,5 @@ interface Needs extends Omit<ImportOptions, 'directory'> {
 
 /** The import is complete before the server joins its cluster, whose instances thus receive what was imported. */
 export async function alertmanagerImportFeature(needs: Needs): Promise<Contribution> {
-  await importSnapshots({ ...needs, directory: needs.options.storagePath })
-  return {}
+  return { hasImported: await importSnapshots({ ...needs, directory: needs.options.storagePath }) }
 }

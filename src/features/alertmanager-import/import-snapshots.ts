@@ -34,17 +34,18 @@ export interface ImportOptions {
  * Imports what is new in the snapshots since the last import. From a damaged file, it imports everything that can be
  * read. Never rejects. When the storage cannot be written, the entries are only in memory, and the next start tries
  * again.
+ * @returns whether a file was read for the first time, or had new entries
  */
-export async function importSnapshots(options: ImportOptions): Promise<void> {
+export async function importSnapshots(options: ImportOptions): Promise<boolean> {
   const { storage, alerts, silences, notificationLog } = options
   const imported = storage.table<Row>('taken_over', { survives: 'power loss', decode: (value) => value as Row })
   const context = { ...options, imported, importTimes: new Map(imported.all().map((row) => [row.key, row.updatedAt])) }
   // What is older than the last import may have been deleted here since, and must not come back.
-  await importFile('silences', context, (bytes, since) => {
+  const hasNewSilences = await importFile('silences', context, (bytes, since) => {
     const { rows, problems, gaps } = readSilenceSnapshot(bytes)
     return { problems, gaps, write: () => silences.importSilences(rows.filter(({ updatedAt }) => updatedAt > since)) }
   })
-  await importFile('nflog', context, (bytes, since) => {
+  const hasNewLog = await importFile('nflog', context, (bytes, since) => {
     const { entries, gaps } = readLogSnapshot(bytes)
     const added = entries.filter(({ at }) => at > since)
     const write = async (): Promise<number> => {
@@ -56,6 +57,7 @@ export async function importSnapshots(options: ImportOptions): Promise<void> {
     }
     return { problems: [], gaps, write }
   })
+  return hasNewSilences || hasNewLog
 }
 
 interface ImportContext extends ImportOptions {
@@ -78,31 +80,34 @@ async function importFile(
   name: string,
   options: ImportContext,
   read: (bytes: Uint8Array, since: Instant) => Snapshot,
-): Promise<void> {
+): Promise<boolean> {
   const { clock, logger, directory, imported, importTimes } = options
   const file = join(directory, name)
   const since = importTimes.get(name) ?? Number.NEGATIVE_INFINITY
+  let isNew = false
   try {
     const bytes = await readFileIfChanged(file, since)
-    if (bytes === undefined) return
+    if (bytes === undefined) return false
     const { problems, gaps, write } = read(bytes, since)
     const entries = await write()
+    isNew = entries > 0 || !importTimes.has(name)
     if ((await stat(file)).size !== bytes.length) {
       const problem =
         'another program is still writing this file, so only a part of it was imported: restart Tocsin when it is complete'
       logger.warn('Not imported from Alertmanager', { file, entries, problem })
-      return
+      return isNew
     }
     await imported.put([{ key: name, updatedAt: clock.now(), expiresAt: Number.MAX_SAFE_INTEGER }])
-    if (entries > 0 || !importTimes.has(name)) logger.info('Imported from Alertmanager', { file, entries })
+    if (isNew) logger.info('Imported from Alertmanager', { file, entries })
     for (const problem of problems) logger.warn('Not imported from Alertmanager', { file, problem })
     if (gaps > 0) quarantine(file, { ...options, recoveredRows: entries, error: `it is damaged in ${gaps} places` })
   } catch (error) {
     // The storage has already reported this error.
-    if (error instanceof StorageError) return
+    if (error instanceof StorageError) return isNew
     if (hasCode(error, 'EISDIR')) quarantine(file, { ...options, recoveredRows: 0, error: 'it is a directory' })
     else logger.warn('Not imported from Alertmanager', { file, problem: error })
   }
+  return isNew
 }
 
 /** Resolves with undefined if the file is absent, or was last written before `since`. */

@@ -337,14 +337,11 @@ export type TocsinEvent =
    * addresses of peers.
    */
   | { readonly type: 'cluster unavailable'; readonly error: string }
-  /**
-   * Emitted at the start if the server has logins, and does not listen for instances because no flag asks for a
-   * cluster.
-   */
+  /** Emitted if the server has logins, and does not listen for instances because no flag asks for a cluster. */
   | { readonly type: 'cluster port closed'; readonly address: string }
-  /**
-   * Emitted at the start if the server has logins, but everyone who reaches its cluster port can become an instance.
-   */
+  /** Emitted if the server probably has replicas, which may be unable to reach it unless it is started with `flag`. */
+  | { readonly type: 'cluster flag missing'; readonly flag: string }
+  /** Emitted if the server has logins, but everyone who reaches its cluster port can become an instance. */
   | { readonly type: 'cluster port unprotected' }
   /** Emitted when a peer from the command line could not be found or reached at the start. It is retried. */
   | { readonly type: 'cluster peer missing'; readonly peer: string; readonly error: string }

@@ -23,6 +23,7 @@ async function start(webConfig: object, clusterFlags: readonly string[]) {
 describe('without a flag for the cluster', () => {
   test.each([
     ['roles', roles],
+    ['passwords', passwords],
     ['passwords and a policy', { ...passwords, ...policy }],
   ])('%s keep the port closed, and the log says how to open it', async (_, webConfig) => {
     await using server = await start(webConfig, [])
@@ -36,19 +37,12 @@ describe('without a flag for the cluster', () => {
 
   test.each([
     ['nothing', {}],
-    ['only what Alertmanager has', passwords],
     ['a policy that everyone may override', policy],
   ])('a web configuration with %s opens it, as Alertmanager does', async (_, webConfig) => {
     await using server = await start(webConfig, [])
     expect(server.clusterPorts).toEqual(['9094'])
     expect(server.log.join()).not.toContain('cluster port')
     expect((await server.operation()).cluster).not.toHaveProperty('bypassesLogins')
-  })
-
-  test('roles that are added later cause the warning of the Status page', async () => {
-    await using server = await start({}, [])
-    await server.configure(roles)
-    expect((await server.operation()).cluster.bypassesLogins).toBe(true)
   })
 })
 
@@ -63,6 +57,13 @@ test.each([
   expect(server.clusterPorts).toEqual(['9094'])
   expect(server.log.join().includes(warning)).toBe(bypassesLogins === true)
   expect((await server.operation()).cluster.bypassesLogins).toBe(bypassesLogins)
+})
+
+test('a flag opens the port in spite of passwords, with a warning', async () => {
+  await using server = await start(passwords, ['--cluster.listen-address=0.0.0.0:9094'])
+  expect(server.clusterPorts).toEqual(['9094'])
+  expect(server.log.join()).toContain(warning)
+  expect((await server.operation()).cluster.bypassesLogins).toBe(true)
 })
 
 test('a cluster that the flags disable causes no message', async () => {

@@ -16,7 +16,7 @@ import { conditionTexts } from './condition-texts.ts'
 export function Problems() {
   const { data } = useOperation()
   if (data === undefined) return null
-  const { cluster, config, storage } = data
+  const { cluster, config, storage, missingClusterFlag } = data
   return (
     <>
       {data.problems?.map(({ rule, severity, detail }) => {
@@ -87,6 +87,17 @@ export function Problems() {
       {cluster?.problem !== undefined && cluster.engine?.problem === undefined && (
         <Problem severity="warning" title={t`Notifications may be sent more than once`}>
           <p>{t`In the cluster, ${cluster.problem}. It may be down. If it is running, it also sends notifications until the replicas reconnect.`}</p>
+        </Problem>
+      )}
+      {missingClusterFlag !== undefined && (
+        <Problem severity="warning" title={t`Replicas may be unable to join`}>
+          <p>
+            <Trans>
+              By default, the cluster port uses the address of the web port, and is closed if that port needs a login.
+              If this server has replicas, start it with <code className="mono">{missingClusterFlag}</code>. Otherwise,
+              turn clustering off with <code className="mono">--cluster.listen-address=</code>.
+            </Trans>
+          </p>
         </Problem>
       )}
       {cluster?.bypassesLogins && (

@@ -10,6 +10,7 @@ import type { CheckedConfig } from './checks/config-check.ts'
 import { findWarnings } from './checks/config-checks.ts'
 import { findUnmatched } from './checks/files.ts'
 import { checkHttpClients } from './checks/http-clients.ts'
+import { findRotasWithoutLocation } from './checks/missing-locations.ts'
 import { type Config, type DecodedConfig, decodeConfig, type FileText } from './config.ts'
 import type { Environment } from './environment-variables.ts'
 import type { Inspect } from './parts/load-part.ts'
@@ -23,8 +24,9 @@ export interface LoadOptions {
    * With 'start', the default, certificates that are invalid or missing are errors, because Alertmanager would not
    * start. With 'check', they are warnings, because `amtool check-config` ignores them. Any other missing file causes a
    * warning, but with 'check' only if its folder exists. Otherwise, the file is probably on another machine.
+   * 'reload' is like 'start', except that only a start accepts a rota whose time zone is ambiguous.
    */
-  readonly purpose?: 'start' | 'check'
+  readonly purpose?: 'start' | 'reload' | 'check'
   /** Whether the warnings also have hints. */
   readonly hasHints?: boolean
   readonly clock: Clock
@@ -58,7 +60,7 @@ export async function loadConfigText(text: string, file: string, options: LoadOp
   return withValidParts(main, inspector(options))
 }
 
-export interface ReloadOptions extends LoadOptions {
+export interface ReloadOptions extends Omit<LoadOptions, 'purpose'> {
   /** The folder for the last good versions of the parts. Without it, an invalid part is left out. */
   readonly partsDirectory?: string
   /** Returns the source of the parts that are not files, if there is one. */
@@ -75,19 +77,22 @@ export type LoadScope = 'all' | 'resources'
  */
 export function configLoader(file: string, options: ReloadOptions): (scope?: LoadScope) => Promise<Config> {
   const { partsDirectory } = options
-  const loadMain = mainFileLoader(file, options)
+  const loadMain = mainFileLoader(file)
   let lastGood: LastGoodVersions | undefined
   let parts: PartsLoader | undefined
+  let purpose: NonNullable<LoadOptions['purpose']> = 'start'
   return async (scope) => {
     if (scope === 'resources' && parts !== undefined) return parts.load()
-    const main = await loadMain()
+    const current = { ...options, purpose }
+    const main = await loadMain(current)
+    purpose = 'reload'
     const resources = options.resources?.()
     const hasParts = main.decoded.include.length > 0 || resources !== undefined || parts !== undefined
     // The versions of an earlier process are deleted even without `include`. They would otherwise come back with it.
     if (!hasParts && !(await hasFiles(partsDirectory))) return main.config
     const module = await import('./parts/parts-loader.ts')
     if (partsDirectory !== undefined) lastGood ??= await module.LastGoodVersions.open(partsDirectory)
-    const next = new module.PartsLoader({ main, inspect: inspector(options), lastGood, resources })
+    const next = new module.PartsLoader({ main, inspect: inspector(current), lastGood, resources })
     const config = await next.load()
     parts = next
     return config
@@ -98,14 +103,14 @@ async function hasFiles(folder: string | undefined): Promise<boolean> {
   return folder !== undefined && (await readdir(folder).catch(() => [])).length > 0
 }
 
-function mainFileLoader(file: string, options: LoadOptions): () => Promise<DecodedConfig> {
-  const parseOptions = { ...options, file, defaultTemplates: defaultTemplateSet() }
+function mainFileLoader(file: string): (options: LoadOptions) => Promise<DecodedConfig> {
+  const defaultTemplates = defaultTemplateSet()
   let last: DecodedConfig | undefined
-  return async () => {
+  return async (options) => {
     const text = await readText(file)
     const overlay = await readOverlay(options.overlayFile, options.isOverlayOptional)
     const unchanged = last?.config.text === text && last.config.overlay?.text === overlay?.text ? last : undefined
-    const decoded = unchanged ?? (await runChunked(decodeConfig(text, { ...parseOptions, overlay })))
+    const decoded = unchanged ?? (await runChunked(decodeConfig(text, { ...options, file, defaultTemplates, overlay })))
     // checkFiles may add problems to the context of `decoded`, so `decoded` is reused only if the checks pass.
     last = undefined
     const checked = await checkFiles(decoded, options)
@@ -156,12 +161,12 @@ async function checkFiles(main: DecodedConfig, options: LoadOptions): Promise<De
   const { diagnostics } = main.context
   const { templates: templateSet, problems, hints } = await loadTemplates(main)
   const config = { ...main.config, templateSet }
-  const clientProblems = await findClientProblems(main, options, 'refuse to start')
-  const errors = [...diagnostics.problems, ...clientProblems.filter(isError), ...problems]
+  const byPurpose = await findProblemsByPurpose(main, options, 'refuse to start')
+  const errors = [...diagnostics.problems, ...byPurpose.filter(isError), ...problems]
   if (errors.length > 0) throw new ConfigError(errors)
   if (config.overlay !== undefined) await options.checkWebSection?.(config.overlay)
   const found = await findWarnings(await toCheck({ ...main, config }, options))
-  const warnings = [...diagnostics.warnings, ...combine(clientProblems, found)].sort(byPosition).concat(hints)
+  const warnings = [...diagnostics.warnings, ...combine(byPurpose, found)].sort(byPosition).concat(hints)
   return { ...main, config: Object.freeze({ ...config, warnings }) }
 }
 
@@ -169,19 +174,22 @@ async function checkFiles(main: DecodedConfig, options: LoadOptions): Promise<De
 function inspector(options: LoadOptions): Inspect {
   return async (part, limits) =>
     combine(
-      await findClientProblems(part, options, 'refuse this part'),
+      await findProblemsByPurpose(part, options, 'refuse this part'),
       await findWarnings({ ...(await toCheck(part, options)), ...limits }),
     )
 }
 
-/** @param refusal what a server does about such a problem. A mere warning has to say that. */
-async function findClientProblems(
+/**
+ * Returns the problems that are errors for some purposes, and warnings for others.
+ * @param refusal what a server does about an unusable certificate. A mere warning has to say that.
+ */
+async function findProblemsByPurpose(
   decoded: DecodedConfig,
-  { purpose }: LoadOptions,
+  { purpose = 'start', clock }: LoadOptions,
   refusal: string,
 ): Promise<readonly Problem[]> {
   const { diagnostics } = decoded.context
-  return (await checkHttpClients(decoded)).map((finding) =>
+  const ofClients = (await checkHttpClients(decoded)).map((finding) =>
     purpose === 'check'
       ? diagnostics.locate('warning', {
           ...finding,
@@ -189,6 +197,8 @@ async function findClientProblems(
         })
       : diagnostics.locate('error', finding),
   )
+  const ofRotas = findRotasWithoutLocation({ ...decoded, now: clock.now() }, purpose === 'start' ? 'warning' : 'error')
+  return [...ofClients, ...ofRotas]
 }
 
 async function toCheck(
@@ -206,11 +216,11 @@ async function toCheck(
 }
 
 /** A certificate that cannot be read is found by two checks. Only the problem of checkHttpClients is kept. */
-function combine(clientProblems: readonly Problem[], warnings: readonly Problem[]): readonly Problem[] {
+function combine(problems: readonly Problem[], warnings: readonly Problem[]): readonly Problem[] {
   const others = warnings.filter((warning) =>
-    clientProblems.every((problem) => warning.file !== problem.file || byPosition(warning, problem) !== 0),
+    problems.every((problem) => warning.file !== problem.file || byPosition(warning, problem) !== 0),
   )
-  return [...clientProblems, ...others]
+  return [...problems, ...others]
 }
 
 function isError({ severity }: Problem): boolean {

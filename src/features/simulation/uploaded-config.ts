@@ -2,6 +2,7 @@
 // looked for, and it sees no environment variables.
 
 import { checksOfText, findWarnings } from '../../alerting/config/checks/config-checks.ts'
+import { findRotasWithoutLocation } from '../../alerting/config/checks/missing-locations.ts'
 import { type Config, type DecodedConfig, decodeConfig } from '../../alerting/config/config.ts'
 import { matchesPattern } from '../../alerting/config/glob.ts'
 import { decodePart } from '../../alerting/config/parts/decode-part.ts'
@@ -88,6 +89,8 @@ export async function checkUpload(upload: Upload, now: Instant): Promise<WireCon
       isForStart: false,
       isExpanded: upload.expandsEnvironment,
     }
+    const errors = findRotasWithoutLocation(checked, 'error')
+    if (errors.length > 0) throw new ConfigError(errors)
     const routes = routeTree({ config: () => withPartsInForce(decoded, upload) })
     return {
       problems: wireProblems([...context.diagnostics.warnings, ...(await findWarnings(checked, checksOfText))], upload),

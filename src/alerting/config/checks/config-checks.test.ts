@@ -557,34 +557,6 @@ describe('mistakes that would show only at night', () => {
     expect(await hintsOf(text)).toEqual(Array(count).fill(hint))
   })
 
-  describe('a rota', () => {
-    const withRota = (zone: string, location = '') => `
-global: {time_zone: ${zone}}
-route: {receiver: primary, routes: [{matchers: [team=db], receiver: secondary}]}
-receivers:
-  - {name: primary, rota: {${location} rotations: [{from: '2026-01-05 09:00', every: 7d, receivers: [a, b]}]}}
-  - {name: secondary, rota: {next_in: primary}}
-  - {name: a, webhook_configs: [{url: 'http://h'}]}
-  - {name: b, webhook_configs: [{url: 'http://h'}]}`
-
-    test.each(['Asia/Tokyo', 'Europe/London'])('without location gets a hint if the zone is %s', async (zone) => {
-      const advice = `Add location: UTC to keep its shifts. location: ${zone} can move every handover, and change who is on call now; overrides do not move.`
-      expect(await hintsOf(withRota(zone))).toEqual([
-        expect.stringMatching(`^hint: .*"primary" hands over in UTC.* ${advice}$`),
-      ])
-      expect(await warningsOf(withRota(zone))).toEqual([])
-    })
-
-    test.each([
-      ['Asia/Tokyo', 'location: UTC,'],
-      ['Asia/Tokyo', 'location: Europe/Berlin,'],
-      ['UTC', ''],
-      ['null', ''],
-    ])('gets no hint if the zone is %s, with {%s}', async (zone, location) => {
-      expect(await hintsOf(withRota(zone, location))).toEqual([])
-    })
-  })
-
   describe('a route to a receiver without integrations', () => {
     const pager = "{name: pager, webhook_configs: [{url: 'http://h'}]}"
     const withRoutes = (routes: string, { root = '', receiver = pager } = {}) => `

@@ -21,7 +21,7 @@ import {
 import { checkJsonBodies } from './json-bodies.ts'
 import { checkLabelNames } from './label-names.ts'
 import { checkMatcherSlips } from './matcher-slips.ts'
-import { checkIntervalZones, checkRotaZones } from './missing-locations.ts'
+import { checkIntervalZones } from './missing-locations.ts'
 import { checkReceiversInUse } from './receivers-in-use.ts'
 import { checkRetiredServices } from './retired-services.ts'
 import { checkRotationOrder } from './rotation-order.ts'
@@ -80,7 +80,6 @@ const hintChecks: readonly ConfigCheck[] = [
   checkMissingDots,
   checkSkippedFiles,
   checkIntervalZones,
-  checkRotaZones,
   checkLastMinute,
   checkSwappedSeverities,
 ]

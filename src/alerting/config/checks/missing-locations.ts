@@ -2,10 +2,14 @@
 
 import type { Location } from '../../../formats/go/time/location.ts'
 import type { TimeInterval } from '../../../model/time/time-interval.ts'
+import type { Problem } from '../../../platform/schema/config-error.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
+import type { DecodedConfig } from '../config.ts'
 import type { CheckedConfig } from './config-check.ts'
 
-const halfYearInSeconds = 183 * 24 * 3600
+const monthInSeconds = 30 * 24 * 3600
+
+type ConfigAt = DecodedConfig & Pick<CheckedConfig, 'now'>
 
 /** Yields at most one hint for each name, because a list of holidays can have dozens of entries. */
 export function* checkIntervalZones(checked: CheckedConfig): Generator<Finding> {
@@ -23,27 +27,35 @@ export function* checkIntervalZones(checked: CheckedConfig): Generator<Finding> 
   }
 }
 
-/** Yields a hint for each rota without `location`. One with `next_in` has the shifts of another. */
-export function* checkRotaZones(checked: CheckedConfig): Generator<Finding> {
+/**
+ * Returns a problem for each rota without `location`, for which either zone could be meant. One with `next_in` has the
+ * shifts of another.
+ * @param severity 'warning' at the start of a server, which must come up with a file that earlier releases accepted
+ */
+export function findRotasWithoutLocation(checked: ConfigAt, severity: 'error' | 'warning'): readonly Problem[] {
   const { decoded, context } = checked
   const zone = localZone(checked)
-  if (zone === undefined) return
-  for (const { name, rota } of decoded.receivers) {
-    if (rota === undefined || rota.location !== undefined || rota.nextIn !== '') continue
-    yield {
+  if (zone === undefined) return []
+  const consequence = severity === 'warning' ? '; reloads are rejected until it has a location' : ''
+  return decoded.receivers.flatMap(({ name, rota }) => {
+    if (rota === undefined || rota.location !== undefined || rota.nextIn !== '') return []
+    return context.diagnostics.locate(severity, {
       range: context.positionOf(rota, 'rotations').range,
-      message: `the rota "${name}" hands over in UTC, because global.time_zone applies only to messages`,
+      message: `the rota "${name}" hands over in UTC, because global.time_zone applies only to messages${consequence}`,
       // On a rota in use, the zone can page the next member at once.
       hint: `Add location: UTC to keep its shifts. location: ${zone.name} can move every handover, and change who is on call now; overrides do not move.`,
-    }
-  }
+    })
+  })
 }
 
-/** Returns `global.time_zone`, unless it equals UTC all year. Europe/London does so only in winter. */
-function localZone({ config, now }: CheckedConfig): Location | undefined {
+/**
+ * Returns `global.time_zone`, unless it equals UTC all year. Europe/London does so for five months, and
+ * Atlantic/Azores for seven.
+ */
+function localZone({ config, now }: ConfigAt): Location | undefined {
   const zone = config.global.timeZone
-  const seasons = [0, halfYearInSeconds].map((later) => Math.floor(now / 1000) + later)
-  return seasons.every((seconds) => zone?.offsetAt(seconds) === 0) ? undefined : zone
+  const months = Array.from({ length: 12 }, (_, index) => Math.floor(now / 1000) + index * monthInSeconds)
+  return months.every((seconds) => zone?.offsetAt(seconds) === 0) ? undefined : zone
 }
 
 function dependsOnZone({ times = [], weekdays, daysOfMonth, recurrence }: TimeInterval): boolean {

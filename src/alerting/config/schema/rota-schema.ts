@@ -62,7 +62,10 @@ const notice = object('a notice of a rota', noticeMembers, {
 })
 
 const rotaMembers = {
-  location: member(location, 'Time zone for the rotations, such as `Europe/Berlin`. Defaults to UTC.'),
+  location: member(
+    location,
+    'Time zone for the rotations, such as `Europe/Berlin`. Required if `global.time_zone` is not UTC. Defaults to UTC.',
+  ),
   rotations: member(
     listOfEntries(rotation),
     'Who takes turns. The latest rotation that has begun applies, so add one when someone joins or leaves.',

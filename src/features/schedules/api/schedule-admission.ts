@@ -38,7 +38,7 @@ export async function admitSchedule(
 ): Decision {
   if (rights === undefined) return {}
   const { duration } = schedule.recurrence
-  const series = longestSeries(expansion.starts, duration)
+  const series = longestSeries(expansion, duration)
   // The silence has to begin in the future, because the policy counts only the time that is left.
   const startsAt = Math.max(Math.ceil(deps.clock.now()), schedule.updatedAt) + duration
   const draft = { ...silenceOf({ schedule, startsAt, skip: undefined }), endsAt: timestampOf(startsAt + series) }

@@ -1,5 +1,5 @@
 // Rules that meet a change of the clocks. The expected times of RRULEs are those of python-dateutil 2.9. Times that do
-// not exist are left out and not counted, as RFC 5545 says in section 3.3.10.
+// not exist are the exception: they begin when the clocks go forward, and are not counted (RFC 5545, section 3.3.10).
 
 import { expect, test } from 'vitest'
 import { Location } from '../../../formats/go/time/location.ts'
@@ -8,9 +8,10 @@ import { midnightOf, parseShifts } from '../../../model/time/shifts.ts'
 import { localTimeOf } from '../../../model/time/zoned-time.ts'
 import { expandRecurrence } from './expand-recurrence.ts'
 import type { Recurrence } from './recurrence.ts'
+import { findMistake, longestSeries } from './recurrence-limits.ts'
 
-function firstFour(rule: Pick<Recurrence, 'cron' | 'rrule' | 'start' | 'timeZone'>, now: string): unknown {
-  const result = expandRecurrence({ recurrence: { ...rule, duration: minute, exceptions: [] }, now: Date.parse(now) })
+function firstFour(rule: Partial<Recurrence> & Pick<Recurrence, 'timeZone'>, now: string): unknown {
+  const result = expandRecurrence({ recurrence: { duration: minute, exceptions: [], ...rule }, now: Date.parse(now) })
   return 'problem' in result ? result.problem : result.starts.slice(0, 4).map((at) => new Date(at))
 }
 
@@ -32,9 +33,9 @@ test.each([
   ['FREQ=SECONDLY;INTERVAL=28800', 'Europe/Berlin', '2026-01-05T00:00', '2026-07-01T00:00Z', '07-01T08:00+02:00 07-01T16:00+02:00 07-02T00:00+02:00 07-02T08:00+02:00'],
   ['FREQ=MINUTELY;INTERVAL=90;COUNT=4', 'America/New_York', '1997-09-02T09:00', '1997-09-02T00:00Z', '09-02T09:00-04:00 09-02T10:30-04:00 09-02T12:00-04:00 09-02T13:30-04:00'],
   ['FREQ=WEEKLY;BYDAY=SA', 'America/Santiago', '2027-09-05', '2027-09-01T00:00Z', '09-11T03:00Z 09-18T03:00Z 09-25T03:00Z 10-02T03:00Z'],
-  ['FREQ=DAILY', 'America/Havana', '2027-03-14', '2027-03-01T00:00Z', '03-15T00:00-04:00 03-16T00:00-04:00 03-17T00:00-04:00 03-18T00:00-04:00'],
-  ['FREQ=HOURLY;INTERVAL=8', 'Asia/Beirut', '2027-03-28', '2027-03-01T00:00Z', '03-28T08:00+03:00 03-28T16:00+03:00 03-29T00:00+03:00 03-29T08:00+03:00'],
-  ['FREQ=DAILY;COUNT=2', 'Europe/Berlin', '2026-03-29T02:30', '2026-03-01T00:00Z', '03-30T02:30+02:00 03-31T02:30+02:00'],
+  ['FREQ=DAILY', 'America/Havana', '2027-03-14', '2027-03-01T00:00Z', '03-14T01:00-04:00 03-15T00:00-04:00 03-16T00:00-04:00 03-17T00:00-04:00'],
+  ['FREQ=HOURLY;INTERVAL=8', 'Asia/Beirut', '2027-03-28', '2027-03-01T00:00Z', '03-28T01:00+03:00 03-28T08:00+03:00 03-28T16:00+03:00 03-29T00:00+03:00'],
+  ['FREQ=DAILY;COUNT=2', 'Europe/Berlin', '2026-03-29T02:30', '2026-03-01T00:00Z', '03-29T03:00+02:00 03-30T02:30+02:00 03-31T02:30+02:00'],
 ])('%s in %s, from %s, at %s', (rrule, timeZone, start, now, expected) => {
   expect(firstFour({ rrule, timeZone, start }, now)).toEqual(timesIn(expected, now))
 })
@@ -46,6 +47,47 @@ test.each([
 ])('cron %s steps from its first value', (cron, expected) => {
   const now = '2026-07-01T00:00Z'
   expect(firstFour({ cron, timeZone: 'Europe/Berlin' }, now)).toEqual(timesIn(expected, now))
+})
+
+const sundays = { rrule: 'FREQ=WEEKLY;BYDAY=SU;BYHOUR=2;BYMINUTE=30', until: '2027-04-04' }
+const twiceDaily = { cron: '30 2,14 * * *', until: '2027-03-28' }
+
+// biome-ignore format: a table
+test.each<[string, Partial<Recurrence>, string, string]>([
+  ['an RRULE', sundays, '03-27T12:00Z', '03-28T03:00+02:00 04-04T02:30+02:00'],
+  ['an RRULE, while the silence lasts', sundays, '03-28T01:00:59.999Z', '03-28T03:00+02:00 04-04T02:30+02:00'],
+  ['an RRULE, after the silence', sundays, '03-28T01:01Z', '04-04T02:30+02:00'],
+  ['cron', twiceDaily, '03-27T18:00Z', '03-28T03:00+02:00 03-28T14:30+02:00'],
+  ['cron, while the silence lasts', twiceDaily, '03-28T01:00:59.999Z', '03-28T03:00+02:00 03-28T14:30+02:00'],
+  ['cron, after the silence', twiceDaily, '03-28T01:01Z', '03-28T14:30+02:00'],
+  ['cron with only skipped times', { cron: '15,45 2 28 3 *', until: '2027-12-31' }, '01-01T00:00Z', '03-28T03:00+02:00'],
+  ['cron with a start at the end of the gap', { ...twiceDaily, cron: '0 2,3 * * *' }, '03-27T18:00Z', '03-28T03:00+02:00'],
+  ['an RRULE with a start at the end of the gap', { rrule: 'FREQ=DAILY;BYHOUR=2,3', until: '2027-03-28' }, '03-27T18:00Z', '03-28T03:00+02:00'],
+  ['a rule that starts in the gap', { ...sundays, start: '2027-03-28T02:30' }, '03-01T00:00Z', '03-28T03:00+02:00 04-04T02:30+02:00'],
+  ['a rule that ends in the gap', { ...twiceDaily, until: '2027-03-28T02:30' }, '03-27T18:00Z', '03-28T03:00+02:00'],
+  ['UNTIL before the gap', { rrule: `${sundays.rrule};UNTIL=20270328T005959Z` }, '03-20T00:00Z', '03-21T02:30+01:00'],
+  ['COUNT that ends before the gap', { rrule: `${sundays.rrule};COUNT=1`, start: '2027-03-21' }, '03-20T00:00Z', '03-21T02:30+01:00'],
+  ['COUNT with only skipped times', { rrule: 'FREQ=YEARLY;BYMONTH=3;BYDAY=-1SU;BYHOUR=2;COUNT=1' }, '03-20T00:00Z', '03-28T03:00+02:00'],
+  ['an exception of the day', { ...sundays, exceptions: ['2027-03-28'] }, '03-27T12:00Z', '04-04T02:30+02:00'],
+  ['an exception of the skipped time', { ...sundays, exceptions: ['2027-03-28T02:30'] }, '03-27T12:00Z', '04-04T02:30+02:00'],
+  ['an exception of the new time', { ...twiceDaily, exceptions: ['2027-03-28T03:00'] }, '03-27T18:00Z', '03-28T14:30+02:00'],
+  ['a gap of half an hour', { cron: '15,45 2 3 10 *', until: '2027-12-31', timeZone: 'Australia/Lord_Howe' }, '10-01T00:00Z', '10-03T02:30+11:00 10-03T02:45+11:00'],
+  ['a gap at midnight', { cron: '30 0,12 5 9 *', until: '2027-12-31', timeZone: 'America/Santiago' }, '09-01T00:00Z', '09-05T01:00-03:00 09-05T12:30-03:00'],
+])('a skipped time begins when the clocks go forward: %s', (_, rule, now, expected) => {
+  const found = firstFour({ timeZone: 'Europe/Berlin', start: '2027-01-01', ...rule }, `2027-${now}`)
+  expect(found).toEqual(timesIn(expected, '2027-'))
+})
+
+test.each([
+  ['5/15 * * * *', 5 * minute],
+  ['30 * * * *', 30 * minute],
+])('a moved start makes %s exceed neither the limits nor a policy', (cron, duration) => {
+  const recurrence = { cron, duration, timeZone: 'Europe/Berlin', exceptions: [] }
+  const expansion = expandRecurrence({ recurrence, now: Date.parse('2027-03-26') })
+  if ('problem' in expansion) return expect.fail(expansion.problem)
+  expect(expansion.starts).toContain(Date.parse('2027-03-28T03:00+02:00'))
+  expect(findMistake(expansion, duration)).toBeUndefined()
+  expect(longestSeries(expansion, duration)).toBe(duration)
 })
 
 test('cron refuses a step without a first value', () => {

@@ -8,7 +8,7 @@ import { errorMessage } from '../../../model/error-message.ts'
 import { day, type Instant } from '../../../model/time/instant.ts'
 import { parseRrule } from '../../../model/time/rrule-syntax.ts'
 import {
-  instantOf,
+  firstInstantOf,
   localTimeOf,
   parseLocalTime,
   parseZonedTime,
@@ -40,20 +40,32 @@ function expand({ recurrence, now }: ExpansionInput): Expansion {
   const { cron, rrule = '', start = '1970-01-01', until = '9999-01-01', duration } = recurrence
   const zone = Location.parse(recurrence.timeZone)
   const exceptions = recurrence.exceptions.map((text) => readTime('exceptions', text, zone))
+  const localExceptions = recurrence.exceptions.flatMap((text) => parseLocalTime(text, zone) ?? [])
   const anchor = readTime('start', start, zone).first
   const dtstart = parseLocalTime(start, zone)?.first ?? anchor
+  const earliest = localTimeOf(anchor, zone) === dtstart ? anchor : firstInstantOf(dtstart, zone)
   const horizon = now + searchedYears * 365 * day
   const span = {
-    first: Math.max(anchor, Math.floor(now) - duration + 1),
+    first: Math.max(earliest, Math.floor(now) - duration + 1),
     last: Math.min(horizon, readTime('until', until, zone).last),
   }
-  const starts: Instant[] = []
+  const regular = new Set<Instant>()
+  const all = new Set<Instant>()
+  let completeUntil = horizon
   const candidates = cron === undefined ? rruleStarts(rrule, { zone, dtstart, span }) : cronStarts(cron, { zone, span })
-  for (const at of candidates) {
-    if (exceptions.some(({ first, last }) => first <= at && at <= last)) continue
-    if (starts.push(at) === maxOccurrences) return { starts, completeUntil: at }
+  for (const { at, movedFrom } of candidates) {
+    if (isWithin(exceptions, at) || (movedFrom !== undefined && isWithin(localExceptions, movedFrom))) continue
+    all.add(at)
+    if (movedFrom === undefined && regular.add(at).size === maxOccurrences) {
+      completeUntil = at
+      break
+    }
   }
-  return { starts, completeUntil: horizon }
+  return { starts: [...all], movedStarts: [...all.difference(regular)], completeUntil }
+}
+
+function isWithin(spans: readonly TimeSpan[], time: number): boolean {
+  return spans.some(({ first, last }) => first <= time && time <= last)
 }
 
 function readTime(field: string, text: string, zone: Location): TimeSpan {
@@ -67,16 +79,41 @@ interface Search {
   readonly span: TimeSpan
 }
 
-function* cronStarts(expression: string, { zone, span }: Search): Generator<Instant> {
+/** A start of an occurrence. Several can have the same instant. */
+interface Candidate {
+  readonly at: Instant
+  /** The local time that the rule names, if the clocks skip it. `at` is then the instant at which they go forward. */
+  readonly movedFrom?: number
+}
+
+function candidateAt(local: number, zone: Location): Candidate {
+  const at = firstInstantOf(local, zone)
+  return localTimeOf(at, zone) === local ? { at } : { at, movedFrom: local }
+}
+
+function* cronStarts(expression: string, { zone, span }: Search): Generator<Candidate> {
   // croner also accepts seconds, years, and a date in place of an expression.
   if (!/^(?:@\w+|[^\s:]+(?:\s+[^\s:]+){4})$/.test(expression))
     throw new Error('cron needs five fields: minute, hour, day of the month, month and weekday, as in "0 22 * * SAT"')
   // The option allows `0/8`. It would also allow `/8`, which is more likely a misplaced blank.
-  const cron = new Cron(expression, { timezone: zone.name, sloppyRanges: !/(?:^|[\s,])\//.test(expression) })
-  for (let at = cron.nextRun(new Date(span.first - 1)); at !== null; at = cron.nextRun(at)) {
-    if (at.getTime() > span.last) return
-    yield at.getTime()
+  const sloppyRanges = !/(?:^|[\s,])\//.test(expression)
+  const zoned = new Cron(expression, { timezone: zone.name, sloppyRanges })
+  // If an expression has several times of the day, croner omits those that the clocks skip. In UTC, it lists them all.
+  const local = new Cron(expression, { utcOffset: 0, sloppyRanges })
+  for (let previous = span.first - 1; previous < span.last; ) {
+    const at = nextRun(zoned, previous)
+    const last = localTimeOf(Math.min(at, span.last), zone)
+    for (let time = nextRun(local, localTimeOf(previous, zone)); time < last; time = nextRun(local, time)) {
+      const candidate = candidateAt(time, zone)
+      if (candidate.movedFrom !== undefined) yield candidate
+    }
+    if (at <= span.last) yield { at }
+    previous = at
   }
+}
+
+function nextRun(cron: Cron, after: number): number {
+  return cron.nextRun(new Date(after))?.getTime() ?? Number.POSITIVE_INFINITY
 }
 
 interface RuleSearch extends Search {
@@ -88,21 +125,23 @@ interface RuleSearch extends Search {
  * RFC 5545 counts on the local clock. The library counts hours, minutes and seconds as elapsed time, and moves a start
  * that the clocks skip. So the rule is expanded in UTC, where neither matters, and the results are read as local times.
  */
-function* rruleStarts(text: string, { zone, dtstart, span }: RuleSearch): Generator<Instant> {
+function* rruleStarts(text: string, { zone, dtstart, span }: RuleSearch): Generator<Candidate> {
   const parts = [...parseRrule(text, 'timeZone')].map((part) => part.join('='))
   // COUNT and UNTIL apply afterwards: a time that does not exist is not counted, and UNTIL is no local time.
   const { count = Number.POSITIVE_INFINITY, until } = parseRule(parts.join(';'), dtstart, zone.name).options()
   const endless = parts.filter((part) => !/^(?:COUNT|UNTIL)=/.test(part))
   const last = Math.min(span.last, until?.epochMilliseconds ?? span.last)
-  const first = Number.isFinite(count) ? dtstart : localTimeOf(span.first, zone)
+  const first = Number.isFinite(count) ? dtstart : localTimeOf(span.first - 1, zone) + 1
   let counted = 0
+  let moved = 0
   // No zone is more than a day ahead of UTC.
   for (const local of startsBetween(parseRule(endless.join(';'), dtstart, 'UTC'), { first, last: last + day })) {
-    const at = instantOf(local, zone)
-    if (localTimeOf(at, zone) !== local) continue
-    if (at > last) return
-    if (at >= span.first) yield at
-    if (++counted === count) return
+    const candidate = candidateAt(local, zone)
+    if (candidate.at > last) return
+    // Without a limit of their own, a rule that names only skipped times would never reach its COUNT.
+    if (candidate.movedFrom !== undefined && ++moved > count) continue
+    if (candidate.at >= span.first) yield candidate
+    if (candidate.movedFrom === undefined && ++counted === count) return
   }
 }
 

@@ -1,13 +1,14 @@
 // Tocsin asks the libraries for the occurrences around the current time. They must be those that the libraries list
 // from the start of a rule. Rules that repeat within a day are not among them, because the library does not count those
-// in local time: see expand-recurrence.test.ts.
+// in local time: see expand-recurrence.test.ts. Tocsin may only add starts at which the clocks go forward.
 // @module-tag bulk
 
 import { Cron } from 'croner'
 import { RRuleTemporal } from 'rrule-temporal'
 import { expect, test } from 'vitest'
 import { type Random, randomNumbers } from '../../../../test/support/random.ts'
-import { day, hour, type Instant, minute } from '../../../model/time/instant.ts'
+import { Location } from '../../../formats/go/time/location.ts'
+import { day, hour, type Instant, minute, second } from '../../../model/time/instant.ts'
 import { expandRecurrence } from './expand-recurrence.ts'
 
 const zones = ['UTC', 'Europe/Berlin', 'America/New_York', 'America/Santiago', 'Australia/Lord_Howe', 'Asia/Kathmandu']
@@ -65,7 +66,10 @@ test.each([
       .map(iso)
       .filter((at) => !exceptions.includes(at))
     const result = expandRecurrence({ recurrence, now })
-    const found = 'problem' in result ? [result.problem] : result.starts.map(iso)
+    const zone = Location.parse(timeZone)
+    const isAtGap = (at: Instant): boolean => zone.offsetAt(at / second) > zone.offsetAt(at / second - 1)
+    const moved = 'problem' in result ? [] : (result.movedStarts ?? []).filter(isAtGap)
+    const found = 'problem' in result ? [result.problem] : result.starts.filter((at) => !moved.includes(at)).map(iso)
     compared += expected.length
     if (String(found) !== String(expected)) wrong.push({ seed, recurrence, now: iso(now), found, expected })
   }

@@ -21,8 +21,17 @@ export function tooExpensive(cause: string): RecurrenceProblem {
   return { problem: `the rule could not be computed (${cause}): simplify it, or use a later start` }
 }
 
+/**
+ * Returns the starts that count towards limits. A moved one can be closer to its neighbours than the rule allows, which
+ * must not make a valid schedule fail each spring.
+ */
+function regularStarts({ starts, movedStarts = [] }: Expansion): readonly Instant[] {
+  return starts.filter((start) => !movedStarts.includes(start))
+}
+
 /** Says why there are too many occurrences. Undefined if there are not. */
-export function findExcess({ starts }: Expansion, duration: Duration): string | undefined {
+export function findExcess(expansion: Expansion, duration: Duration): string | undefined {
+  const starts = regularStarts(expansion)
   const exceeds = (count: number, within: Duration): boolean =>
     starts.some((start, index) => (starts[index + count] ?? Number.POSITIVE_INFINITY) - start < within)
   if (exceeds(maxPerDay, day))
@@ -34,14 +43,15 @@ export function findExcess({ starts }: Expansion, duration: Duration): string | 
 
 /** Says why a schedule with these occurrences cannot be saved. Undefined if it can. */
 export function findMistake(expansion: Expansion, duration: Duration): string | undefined {
-  const { starts, completeUntil } = expansion
+  if (expansion.starts.length === 0)
+    return `the schedule has no occurrence in the next ${searchedYears} years: check its rule, start, until and exceptions`
+  const starts = regularStarts(expansion)
   const first = starts[0]
   const last = starts.at(-1)
-  if (first === undefined || last === undefined)
-    return `the schedule has no occurrence in the next ${searchedYears} years: check its rule, start, until and exceptions`
+  if (first === undefined || last === undefined) return undefined
   let covered = 0
   for (const [index, start] of starts.entries()) covered += Math.min(duration, (starts[index + 1] ?? start) - start)
-  if (last + duration > completeUntil && covered > (last - first) * maxCoverage)
+  if (last + duration > expansion.completeUntil && covered > (last - first) * maxCoverage)
     return 'the schedule would silence all the time: shorten the duration, or create an ordinary silence'
   return findExcess(expansion, duration)
 }
@@ -50,11 +60,11 @@ export function findMistake(expansion: Expansion, duration: Duration): string | 
  * Returns how long the longest series of occurrences lasts. A pause ends a series only if it has half the length of an
  * occurrence. Otherwise, pauses of a minute would be a way around the `max_duration` of a silence policy.
  */
-export function longestSeries(starts: readonly Instant[], duration: Duration): Duration {
+export function longestSeries(expansion: Expansion, duration: Duration): Duration {
   let longest = duration
   let begin = 0
   let end = Number.NEGATIVE_INFINITY
-  for (const start of starts) {
+  for (const start of regularStarts(expansion)) {
     if (start - end >= duration / 2) begin = start
     end = start + duration
     longest = Math.max(longest, end - begin)

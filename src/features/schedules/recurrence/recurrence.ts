@@ -22,6 +22,8 @@ export interface Recurrence {
 export interface Expansion {
   /** The starts of the occurrences that have not ended, in ascending order. */
   readonly starts: readonly Instant[]
+  /** Those of `starts` that were added in place of a time that the clocks skip. */
+  readonly movedStarts?: readonly Instant[]
   /** No occurrence that begins up to this time is missing. */
   readonly completeUntil: Instant
 }

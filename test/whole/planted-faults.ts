@@ -29,19 +29,19 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'true ||',
   },
   'an incident stays open if its last alert resolves while suppressed': {
-    seed: 0,
+    seed: 1,
     file: 'alerting/flush/open-incidents.ts',
     right: 'if (!route.closesSuppressedIncidents) return',
     wrong: 'return',
   },
   'a chat gets a suppressed resolution in a mute time': {
-    seed: 0,
+    seed: 3,
     file: 'alerting/flush/open-incidents.ts',
     right: 'keepsIncidents(integration.name) ||',
     wrong: 'true ||',
   },
   'a pager gets no suppressed resolution in a mute time': {
-    seed: 0,
+    seed: 78,
     file: 'alerting/flush/open-incidents.ts',
     right: 'keepsIncidents(integration.name) ||',
     wrong: '',

@@ -195,10 +195,11 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   await coordinator.load()
   installed.announce('start')
   const maintenance = every(clock, options.maintenanceInterval, () => {
-    for (const store of [silences, records, coordinator]) void store.gc()
+    for (const store of [silences, records]) void store.gc()
     // After a long downtime, the first flushes need the expired entries to send the ends of their alerts.
     const resumedAt = Math.max(coordinator.unconfirmed.receivingSince, startedAt + options.dispatch.startDelay)
-    if (clock.now() > resumedAt + second) void notificationLog.gc()
+    const hasResumed = clock.now() > resumedAt + second
+    void coordinator.gc().then(() => (hasResumed ? notificationLog.gc() : 0))
     installed.announce('maintain')
   })
   opened.defer(() => maintenance.cancel())

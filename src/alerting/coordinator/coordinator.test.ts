@@ -133,7 +133,7 @@ test.each([
 ])('%s', async (_, settling, calls) => {
   const { coordinator } = await FlushBench.start({}, { turns: { ...soleTurns, settling: () => settling } })
   const gc = vi.spyOn(coordinator.escalator, 'gc')
-  coordinator.gc()
+  await coordinator.gc()
   expect(gc).toHaveBeenCalledTimes(calls)
 })
 

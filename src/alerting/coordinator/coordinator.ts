@@ -178,13 +178,13 @@ export class Coordinator {
 
   /**
    * Deletes the acknowledgements and escalations of alerts that no longer exist, which a crash or a reload can leave
-   * behind. Call this before `NotificationLog.gc`, which deletes entries that may be needed for a resolution.
+   * behind. Await this before `NotificationLog.gc`, which deletes entries that may be needed for a resolution.
    */
-  gc(): void {
+  async gc(): Promise<void> {
     this.acknowledgements.gc()
     if (this.#options.turns.settling?.() !== undefined) return
     void this.escalator.gc()
-    this.#services.openIncidents.gc()
+    await this.#services.openIncidents.gc(this.#options.scheduler.startJob())
   }
 
   /** Stops flushing groups and retrying notifications. Current attempts continue until `close`. */

@@ -65,7 +65,7 @@ test.each([
 
 describe('an entry of the notification log that expires in a mute time', () => {
   const maintain = async (bench: FlushBench): Promise<number> => {
-    bench.coordinator.gc()
+    await bench.coordinator.gc()
     await bench.notificationLog.gc()
     return bench.notificationLog.size
   }

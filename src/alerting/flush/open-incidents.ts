@@ -14,6 +14,7 @@ import type { LabelSet } from '../../model/labels/label-set.ts'
 import { type Notification, routeReceiverOf } from '../../model/notification.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
+import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { DeliveryChain } from '../delivery/delivery-chain.ts'
 import type { Target } from '../delivery/retries/delivery-loops.ts'
@@ -145,15 +146,16 @@ export class OpenIncidents {
   }
 
   /**
-   * Call this just before the garbage collection of the notification log. Forgets the alerts that no integration has as
+   * Await this just before the garbage collection of the notification log. Forgets the alerts that no integration has as
    * firing any more, and saves the log entries that are still needed for a resolution.
    */
-  gc(): void {
-    this.#expiredEntries.update((entry) => this.#awaitsResolution(entry), this.#options.clock.now())
+  async gc(budget: TimeBudget): Promise<void> {
+    await this.#expiredEntries.update((entry) => this.#awaitsResolution(entry), this.#options.clock.now(), budget)
     for (const withheld of this.#withheld.values()) {
       const lacked = new Set(this.#incidentsOf(withheld).flatMap(({ notification }) => notification.alerts))
       for (const [fingerprint, alert] of withheld.alerts) if (!lacked.has(alert)) withheld.alerts.delete(fingerprint)
       if (lacked.size === 0 && withheld.timer === undefined) this.#withheld.delete(withheld.key)
+      if (budget.countItem()) await budget.yield()
     }
   }
 

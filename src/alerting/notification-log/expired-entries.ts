@@ -5,15 +5,16 @@
 // is therefore a first notification, as in Alertmanager, and Slack gets a new message instead of an edit of Friday's.
 
 import type { IntegrationRef } from '../../model/integration-name.ts'
-import { type Duration, type Instant, second } from '../../model/time/instant.ts'
+import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
+import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
 import { LastNotification } from './last-notification.ts'
 import { entryFormat, entryKey, type LogEntry } from './log-entry.ts'
 import type { NotificationLog } from './notification-log.ts'
 
-/** The garbage collection of the log follows `update`, and reads the clock a moment later. */
-const expiryMargin: Duration = second
+/** The garbage collection of the log follows `update`, which can take seconds. */
+const expiryMargin: Duration = minute
 
 export interface ExpiredEntriesOptions {
   readonly notificationLog: Pick<NotificationLog, 'entries' | 'get' | 'restore'>
@@ -33,17 +34,19 @@ export class ExpiredEntries {
   }
 
   /**
-   * Call this just before the garbage collection of the log.
+   * Await this just before the garbage collection of the log.
    * @param isNeeded whether the entry's integration still has to get a resolution
    */
-  update(isNeeded: (entry: LogEntry) => boolean, now: Instant): void {
-    for (const [key, entry] of [...this.#entries.entries()]) {
+  async update(isNeeded: (entry: LogEntry) => boolean, now: Instant, budget: TimeBudget): Promise<void> {
+    for (const [key, entry] of this.#entries.entries()) {
       const isReplaced = (this.#log.get(key)?.at ?? 0) > entry.at
       if (isReplaced || !isNeeded(entry)) void this.#entries.delete(key)
+      if (budget.countItem()) await budget.yield()
     }
     for (const entry of this.#log.entries()) {
       if (entry.expiresAt > now + expiryMargin || this.#entries.get(entry.key) !== undefined) continue
       if (new LastNotification(entry).hasOpenIncident && isNeeded(entry)) void this.#entries.set(entry.key, entry)
+      if (budget.countItem()) await budget.yield()
     }
   }
 

@@ -90,10 +90,11 @@ export class SimulatedServer {
       slowMatches,
     }
     const notificationLog = new NotificationLog(shared)
-    every(this.clock, storeDefaults.maintenanceInterval, () => {
-      this.coordinator.gc()
-      void notificationLog.gc()
-    })
+    every(
+      this.clock,
+      storeDefaults.maintenanceInterval,
+      () => void this.coordinator.gc().then(() => notificationLog.gc()),
+    )
     this.#alerts = new AlertStore({
       ...shared,
       gcInterval: storeDefaults.alertGcInterval,

@@ -8,7 +8,7 @@ import type { Clock } from '../../platform/event-loop/clock.ts'
 import { abortReason } from '../../platform/network/abort-reason.ts'
 import { parseResponseObject } from '../../platform/network/http-client/response-object.ts'
 import type { HttpFailure, HttpRequest, HttpResponse } from '../../platform/network/network.ts'
-import { secretsOfUrl } from '../../platform/network/secrets/find-secrets.ts'
+import { secretsIn, secretsOfUrl } from '../../platform/network/secrets/find-secrets.ts'
 import { redact } from '../../platform/network/secrets/redact.ts'
 import type { Attempt, Compose, Send, SendResult } from '../contract.ts'
 import type { EntryConfig } from '../entry-members.ts'
@@ -95,7 +95,7 @@ export async function sendOnce<C extends EntryConfig>(
       const error = 'incomplete response'
       return { result: { ...result, retry: true, reason: 'other', error, mayHaveArrived: true }, response }
     }
-    const secrets = [...secretsOf(request), ...(response.secrets ?? [])]
+    const secrets = [...secretsIn(attempt.config), ...secretsOf(request), ...(response.secrets ?? [])]
     // The error quotes only the beginning of the body. This quote may end in the middle of a secret, and `redact` would
     // not find half a secret. So the secrets are removed from the body first, and `classify` builds the error from the
     // redacted body. The rest of the result comes from the original body, because it may depend on a word that `redact`

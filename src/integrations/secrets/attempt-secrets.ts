@@ -2,6 +2,7 @@
 // configuration, including the keys that it inherits from `global`, and from the files that the attempt reads.
 
 import { partsOf, secretsIn } from '../../platform/network/secrets/find-secrets.ts'
+import type { NamedSecret } from '../../platform/network/secrets/named-secret.ts'
 import { redact, redacted } from '../../platform/network/secrets/redact.ts'
 import { harmlessReason, TemplateError } from '../../platform/template/template-error.ts'
 import { IntegrationError, type SendResult } from '../contract.ts'
@@ -78,7 +79,7 @@ export class AttemptSecrets {
   }
 
   /** Returns all secrets of the attempt. Called only after a failure, because it searches the whole configuration. */
-  #all(): ReadonlySet<string> {
+  #all(): ReadonlySet<string | NamedSecret> {
     return new Set([...secretsIn(this.#config), ...this.#read])
   }
 }

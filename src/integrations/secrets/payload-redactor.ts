@@ -2,6 +2,7 @@
 // contain secrets, and some services expect their key in the body of the request.
 
 import { secretsIn } from '../../platform/network/secrets/find-secrets.ts'
+import type { NamedSecret } from '../../platform/network/secrets/named-secret.ts'
 import { createRedactor, type Redactor } from '../../platform/network/secrets/redact.ts'
 
 /** The maximum length of the result, in characters. */
@@ -14,7 +15,7 @@ const maxLength = 16_384
 const maxSearched = 65_536
 
 interface KnownSecrets {
-  readonly secrets: ReadonlySet<string>
+  readonly secrets: ReadonlySet<string | NamedSecret>
   readonly redact: Redactor
 }
 

@@ -2,6 +2,7 @@
 
 import type { JsonValue } from '../../formats/go/json.ts'
 import { isJsonObject } from '../../formats/go/json-object.ts'
+import type { NamedSecret } from '../../platform/network/secrets/named-secret.ts'
 import { member, optional } from '../../platform/schema/field.ts'
 import { anyMap, anyValue } from '../../platform/schema/fields/any-value.ts'
 import { mapOf } from '../../platform/schema/fields/collection-fields.ts'
@@ -10,8 +11,10 @@ import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/
 import { templateText, templateUrl, withTemplates } from '../../platform/schema/fields/template-fields.ts'
 import { choice, masked, secret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { checkOnlyOne } from '../../platform/schema/only-one.ts'
-import { secretStandIn } from '../../platform/schema/secret.ts'
+import { type Secret, secretStandIn } from '../../platform/schema/secret.ts'
+import { yamlNull } from '../../platform/schema/yaml/yaml-value.ts'
 import { httpConfigMember, maxAlertsMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
+import { hidingCredentials, secretsOfBody } from './body-credentials.ts'
 import { signingKey, signingSchemes } from './signature.ts'
 
 const response = object(
@@ -48,6 +51,9 @@ const response = object(
 
 const extension = { isExtension: true }
 
+const customBody = hidingCredentials(withTemplates(masked(optional(anyValue))))
+const formFields = masked(mapOf(templateText))
+
 const members = {
   send_resolved: sendResolvedMember(true),
   http_config: httpConfigMember,
@@ -63,8 +69,8 @@ const members = {
   max_alerts: maxAlertsMember,
   timeout: timeoutMember,
   payload: member(
-    withTemplates(masked(optional(anyValue))),
-    'Replaces the standard payload. Any YAML value; its strings and keys are templates. Each rendered string is read as YAML, so `Disk full: db1` becomes a mapping. To keep it a string, pass it through `toJson`, or use `body`.',
+    customBody,
+    'Replaces the standard payload. Any YAML value; its strings and keys are templates. Each rendered string is read as YAML, so `Disk full: db1` becomes a mapping. To keep it a string, pass it through `toJson`, or use `body`. Credentials are hidden as in `body`.',
   ),
   method: member(
     choice(['POST', 'PUT', 'PATCH', 'GET'] as const, { what: 'method of a webhook' }),
@@ -72,8 +78,8 @@ const members = {
     extension,
   ),
   body: member(
-    withTemplates(masked(optional(anyValue))),
-    'Replaces the standard payload. A string is a template and is sent as rendered. A mapping or list is sent as JSON; its strings are templates and remain strings.',
+    customBody,
+    'Replaces the standard payload. A string is a template and is sent as rendered. A mapping or list is sent as JSON; its strings are templates and remain strings. A value without a template is a secret if its key, at any depth, is named like a credential, such as `api_key`, `accessToken` or `password`. If a message could contain the value by chance, as with `key: disk`, it is hidden only after its key.',
     extension,
   ),
   content_type: member(
@@ -82,8 +88,8 @@ const members = {
     extension,
   ),
   form: member(
-    masked(mapOf(templateText)),
-    'Replaces the standard payload with a URL-encoded form. The values are templates.',
+    hidingCredentials(formFields),
+    'Replaces the standard payload with a URL-encoded form. The values are templates. Credentials are hidden as in `body`.',
     extension,
   ),
   max_body_size: member(
@@ -119,6 +125,8 @@ type DecodedWebhook = Decoded<typeof members>
 export interface WebhookConfig extends Omit<DecodedWebhook, 'payload' | 'body'> {
   readonly payload: JsonValue | undefined
   readonly body: JsonValue | undefined
+  /** The credentials in `payload`, `body` and `form`. They are here for `secretsIn`, and are not sent from here. */
+  readonly bodySecrets: readonly (Secret | NamedSecret)[]
   /** The entry as it was decoded. Used to print the configuration. */
   readonly original: DecodedWebhook
 }
@@ -129,10 +137,14 @@ export const webhookConfig = object<typeof members, WebhookConfig>('a webhook', 
 })
 
 function finish(decoded: DecodedWebhook, report: ReportIssueIn<typeof members>): WebhookConfig {
-  const { url, urlFile } = decoded
+  const { url, urlFile, payload, body, form } = decoded
   if (url === undefined && urlFile === '') report(undefined, 'this webhook has no url', 'Add url or url_file.')
   checkOnlyOne(decoded, ['url', 'url_file'], report)
-  const config = { ...decoded, payload: decoded.payload?.json, body: decoded.body?.json, original: decoded }
+  const bodySecrets = [
+    ...secretsOfBody(payload?.yaml ?? yamlNull, { isPayload: true }),
+    ...secretsOfBody(body?.yaml ?? formFields.encode(form)),
+  ]
+  const config = { ...decoded, payload: payload?.json, body: body?.json, bodySecrets, original: decoded }
   checkBody(config, report)
   checkSigning(config, report)
   return config

@@ -14,7 +14,7 @@ async function request(given: Partial<WebhookConfig>, input: Partial<RequestInpu
   const original = initialValues(webhookConfig.members)
   return webhookRequest({
     delivery,
-    config: { ...original, original, payload: undefined, body: undefined, ...given },
+    config: { ...original, original, payload: undefined, body: undefined, bodySecrets: [], ...given },
     externalURL: 'http://am',
     now: 0,
     render: (text) => text,

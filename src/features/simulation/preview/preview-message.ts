@@ -59,7 +59,7 @@ export async function previewMessage(
     .filter(([path]) => entry.name !== 'email' || !transportHeaders.includes(path))
     .map(([path, value]) => {
       const whole = wholeOf(value, [...outputs.values()])
-      return { path: redact(path), value: redact(value), ...(whole && { whole: redact(whole) }) }
+      return { path: redact(path), value: redact(value, path), ...(whole && { whole: redact(whole) }) }
     })
   const error = attempt?.configError
   return {

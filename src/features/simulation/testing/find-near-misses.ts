@@ -1,7 +1,7 @@
 // Finds texts of `expect_none` that match no message only because of how they are written.
 
 import { nearestName } from '../../../model/nearest-name.ts'
-import { valuesAt } from './message-fields.ts'
+import { fieldsAt } from './message-fields.ts'
 import type { Expectation } from './test-file-schema.ts'
 import { isAddressed, type TestNotification } from './test-notification.ts'
 
@@ -25,7 +25,7 @@ async function* nearMissesIn(notification: TestNotification, excluded: Expectati
   const fields = await notification.fields()
   const labels = notification.attempt.delivery.alerts.flatMap((alert) => [...alert.labels])
   for (const [path, { source, matches }] of excluded.text) {
-    const values = valuesAt(fields, path)
+    const values = fieldsAt(fields, path).map(([, value]) => value)
     // A pattern that matches any text says that the field is absent.
     if (values.length === 0 && !matches('0') && notification.names.some(matches))
       yield `expect_none names the field ${JSON.stringify(path)}, which is missing from a message sent via ${notification.attempt.integration.name}. Use \`contains\` to search all fields.`

@@ -17,11 +17,11 @@ export function messageText({ bodies }: SimulatedAttempt): string {
   return Buffer.concat(bodies.map((body) => Buffer.from(body))).toString()
 }
 
-/** Returns the value at a path. If there is none, returns the values of all paths that end with it. */
-export function valuesAt(fields: MessageFields, path: string): readonly string[] {
+/** Returns the field at a path. If there is none, returns the fields of all paths that end with it. */
+export function fieldsAt(fields: MessageFields, path: string): readonly (readonly [path: string, value: string])[] {
   const exact = fields.get(path)
-  if (exact !== undefined) return [exact]
-  return [...fields].filter(([other]) => other.endsWith(`.${path}`)).map(([, value]) => value)
+  if (exact !== undefined) return [[path, exact]]
+  return [...fields].filter(([other]) => other.endsWith(`.${path}`))
 }
 
 function requestFields(body: string): Iterable<readonly [string, string]> {

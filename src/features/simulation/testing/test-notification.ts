@@ -6,10 +6,10 @@ import { alertNameLabel } from '../../../model/labels/label-set.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
 import { secretsIn } from '../../../platform/network/secrets/find-secrets.ts'
-import { redact } from '../../../platform/network/secrets/redact.ts'
+import { createRedactor } from '../../../platform/network/secrets/redact.ts'
 import type { SimulatedAttempt } from '../simulated-integration.ts'
 import { type Exclusion, hasExcludedAlerts } from './exclusion.ts'
-import { type MessageFields, messageFields, messageText, valuesAt } from './message-fields.ts'
+import { fieldsAt, type MessageFields, messageFields, messageText } from './message-fields.ts'
 import type { Expectation } from './test-file-schema.ts'
 
 /** How much of a field a failure quotes, in characters. */
@@ -67,11 +67,11 @@ export class TestNotification {
       .filter((part) => !texts.some((each) => each.includes(part)))
       .map((part) => `it does not contain ${JSON.stringify(part)}`)
     for (const [path, { matches }] of text) {
-      const values = valuesAt(fields, path)
-      const [first] = values
+      const found = fieldsAt(fields, path)
+      const [first] = found
       if (first === undefined) differences.push(`it has no field ${path}, only ${[...fields.keys()].join(', ')}`)
-      else if (!values.some(matches))
-        differences.push(`${path} is ${JSON.stringify(this.#redact(first).slice(0, maxQuoted))}`)
+      else if (!found.some(([, value]) => matches(value)))
+        differences.push(`${path} is ${JSON.stringify(this.#redact(first[1], first[0]).slice(0, maxQuoted))}`)
     }
     return differences
   }
@@ -104,8 +104,8 @@ export class TestNotification {
     }
   }
 
-  #redact(text: string): string {
-    return redact(text, secretsIn(this.attempt.integration.config))
+  #redact(text: string, path?: string): string {
+    return createRedactor(secretsIn(this.attempt.integration.config))(text, path)
   }
 }
 

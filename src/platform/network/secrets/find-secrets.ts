@@ -1,18 +1,20 @@
 // Finds the texts that must not appear in errors: all secrets of a configuration, and the secret parts of URLs.
 
 import { Secret } from '../../schema/secret.ts'
+import { isNamedSecret, type NamedSecret } from './named-secret.ts'
 
 /**
  * Returns all secrets in a decoded configuration, or in a part of it. For secrets that are URLs or PEM texts, also
  * returns their parts.
  */
-export function secretsIn(config: unknown): ReadonlySet<string> {
-  const secrets = new Set<string>()
+export function secretsIn(config: unknown): ReadonlySet<string | NamedSecret> {
+  const secrets = new Set<string | NamedSecret>()
   const seen = new Set<object>()
   const visit = (value: unknown): void => {
     if (typeof value !== 'object' || value === null || seen.has(value)) return
     seen.add(value)
     if (value instanceof Secret) for (const part of partsOf(value.reveal())) secrets.add(part)
+    else if (isNamedSecret(value)) secrets.add(value)
     else for (const item of value instanceof Map ? value.values() : Object.values(value)) visit(item)
   }
   visit(config)

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { redact } from './redact.ts'
+import { Secret } from '../../schema/secret.ts'
+import { createRedactor, redact } from './redact.ts'
 
 test.each([
   ['a secret', 'the token is hunter2!', ['hunter2'], 'the token is <redacted>!'],
@@ -9,6 +10,16 @@ test.each([
   ['patterns literally', 'x $& y', ['$&  '], 'x $& y'],
 ])('removes %s', (_, text, secrets, expected) => {
   expect(redact(text, secrets)).toBe(expected)
+})
+
+test.each([
+  ['key', '<redacted>'],
+  ['auth.key.1', '<redacted>'],
+  ['Room Key', '<redacted>'],
+  ['keyword', 'disk'],
+  ['monkey', 'disk'],
+])('with `key: disk`, the same value in the field %s is shown as %s', (path, expected) => {
+  expect(createRedactor([{ fieldName: 'key', secret: new Secret('disk') }])('disk', path)).toBe(expected)
 })
 
 const secret = 'p&s"w<\'ö /+\\d%$'

@@ -89,7 +89,8 @@ function prefilterOf(secret: string): string {
   return `${word}(?<=${inAnyEncoding(sign)}${word})`
 }
 
-function inAnyEncoding(text: string): string {
+/** Returns the source of an expression for a text as it is, URL-encoded, or with escapes of JSON or HTML. */
+export function inAnyEncoding(text: string): string {
   return text.replace(/\\+|[^A-Za-z0-9]/gu, anyEncoding)
 }
 

@@ -23,6 +23,7 @@ function post(message: DiskMessage): void {
 const passOn = (event: TocsinEvent): void => post({ event })
 bus.listen({
   'storage opening': passOn,
+  'storage exposed': passOn,
   'storage locked': passOn,
   'storage failed': passOn,
   'storage recovered': passOn,

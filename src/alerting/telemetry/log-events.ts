@@ -245,6 +245,10 @@ function logStorage({ logger }: LogListenerOptions): Listeners {
       logger.info('Reading the stored state', { directory, megabytes: Math.ceil(bytes / 1_000_000) })
       if (lostFile) logger.warn('The silences are missing from the stored state: restore a backup', { file: lostFile })
     },
+    'storage exposed': ({ files }) =>
+      logger.warn('Other users may read stored data, and Tocsin cannot change that: run chmod o= on these files', {
+        files: files.join(' '),
+      }),
     'storage quarantined': ({ file, to, error, recoveredRows, uncertainRows }) =>
       logger.error('Damaged data quarantined', { file, to, err: error, recoveredRows, uncertainRows }),
     'quarantined file deleted': ({ file, bytes }) => logger.info('Old quarantined file deleted', { file, bytes }),

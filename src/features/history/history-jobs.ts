@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import type { Clock } from '../../platform/event-loop/clock.ts'
+import { restrictDatabase } from '../../platform/storage/file-modes.ts'
 import { quarantineFile } from '../../platform/storage/recovery/quarantine-file.ts'
 import { filePermissionErrorOf } from '../../platform/storage/storage-error.ts'
 import type { HistoryDatabase } from './history-database.ts'
@@ -29,6 +30,7 @@ export function historyJobs(clock: Pick<Clock, 'now'>) {
     // SQLite is only loaded when it is needed, because most worker threads run other jobs.
     const { HistoryDatabase } = await import('./history-database.ts')
     close()
+    restrictDatabase(file.path)
     opened = { path: file.path, database: new HistoryDatabase({ ...file, clock }) }
     return opened.database
   }

@@ -4,6 +4,7 @@ import { open, readdir, readFile, stat, utimes } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { ChangeQueue } from '../../../platform/event-loop/change-queue.ts'
 import { ignoreUnsupported, syncDirectory } from '../../../platform/optional-file-calls.ts'
+import { dataFileMode } from '../../../platform/storage/file-modes.ts'
 import type { EncodedBatch } from '../history-entry.ts'
 import { encodeFrame, framesIn, logFile, logFilesAmong } from './log-format.ts'
 
@@ -104,7 +105,7 @@ export class LogWriter {
 
   /** Opens the file each time, because someone may have deleted it. */
   async #write(file: LogFile, frame: Buffer): Promise<void> {
-    await using handle = await open(file.path, 'a')
+    await using handle = await open(file.path, 'a', dataFileMode)
     const { size } = await handle.stat()
     // A write that has failed may have left half a frame.
     if (size > file.bytes) await handle.truncate(file.bytes)

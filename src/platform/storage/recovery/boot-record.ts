@@ -4,6 +4,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { dataFileMode } from '../file-modes.ts'
 
 /**
  * Linux writes a new random id to this file at each boot. Other systems have no such file, so there every start of
@@ -30,7 +31,7 @@ export class BootRecord {
   save(): void {
     if (!this.hasRestarted || this.#current === undefined) return
     try {
-      writeFileSync(this.#path, this.#current)
+      writeFileSync(this.#path, this.#current, { mode: dataFileMode })
     } catch {
       // The directory cannot be written. The next write of a row reports the same problem.
     }

@@ -4,6 +4,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { Instant } from '../../../model/time/instant.ts'
+import { dataFileMode } from '../file-modes.ts'
 import { renameDurably } from './rename-durably.ts'
 
 /**
@@ -32,7 +33,7 @@ export function quarantineFile(path: string, now: Instant): string {
 export function quarantineDatabase(path: string, now: Instant, damage: string): string {
   const to = quarantinePath(path, now)
   try {
-    writeFileSync(to + markSuffix, damage, { flush: true })
+    writeFileSync(to + markSuffix, damage, { flush: true, mode: dataFileMode })
   } catch {
     // The disk may be too full for the mark. The mark is only needed if the process is killed before the recovery has
     // finished.
@@ -86,7 +87,7 @@ export function removeMark(quarantined: string): void {
  */
 function renameDatabase(path: string, to: string): void {
   if (existsSync(to)) return
-  if (!existsSync(path)) writeFileSync(path, '')
+  if (!existsSync(path)) writeFileSync(path, '', { mode: dataFileMode })
   renameFiles(path, to)
 }
 

@@ -6,13 +6,14 @@ import { errorMessage } from '../../../model/error-message.ts'
 import { StorageError, sandboxAdvice } from '../storage-error.ts'
 
 /**
- * Creates the directory and its parents if they do not exist.
+ * Creates the directory and its parents if they do not exist. A new directory is closed to other users. An existing one
+ * keeps its mode, because other programs may use it too.
  * @throws StorageError when the directory cannot be created or read. If Tocsin started without it, all its state would
  * seem to be lost.
  */
 export function openDirectory(path: string): void {
   try {
-    createDirectory(path)
+    createDirectory(path, 0o770)
     readdirSync(path)
     // Unlike the line above, this fails if files in the directory cannot be opened, because the process may not enter
     // the directory.
@@ -28,15 +29,15 @@ export function openDirectory(path: string): void {
  * Creates a directory and its parents. The `recursive` option of Node.js' mkdir cannot be used: it never returns when
  * mkdir reports ENOENT although the parent exists, as in /proc/1.
  */
-function createDirectory(path: string): void {
+function createDirectory(path: string, mode?: number): void {
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) return
   try {
-    mkdirSync(path)
+    mkdirSync(path, mode)
   } catch (error) {
     const parent = dirname(path)
     if (!(error instanceof Error && 'code' in error && error.code === 'ENOENT') || parent === path) throw error
     createDirectory(parent)
-    mkdirSync(path)
+    mkdirSync(path, mode)
   }
 }
 

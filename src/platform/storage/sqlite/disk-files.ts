@@ -4,6 +4,7 @@
 import { join } from 'node:path'
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { Clock } from '../../event-loop/clock.ts'
+import { restrictDataFiles } from '../file-modes.ts'
 import { FileRecovery } from '../recovery/file-recovery.ts'
 import { marksOf } from '../recovery/quarantine-file.ts'
 import { listQuarantinedFiles } from '../recovery/quarantined-files.ts'
@@ -71,6 +72,8 @@ export class DiskFiles {
     const shared = { directory, clock: this.#clock, bus: this.#bus }
     this.#directory = directory
     openDirectory(directory)
+    const files = restrictDataFiles(directory)
+    if (files.length > 0) this.#bus.emit({ type: 'storage exposed', files })
     renameOldFiles({ ...shared, lockTimeout: lockTimeoutAtStart })
     const paths = Object.values(dataFiles).flatMap(({ name }) => [
       join(directory, name),

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { Clock } from '../../event-loop/clock.ts'
+import { dataFileMode } from '../file-modes.ts'
 import { assertSoundHeaders, isRegularFile } from '../recovery/file-headers.ts'
 import { quarantineFile } from '../recovery/quarantine-file.ts'
 import { renameDurably } from '../recovery/rename-durably.ts'
@@ -83,7 +84,7 @@ export function writePlaceholders(directory: string): void {
     try {
       if (!existsSync(join(directory, file.name)) || sizeOf(oldPath) === placeholderSize) continue
       for (const suffix of suffixes) rmSync(oldPath + suffix, { force: true })
-      writeFileSync(oldPath, placeholderOf(file), { flush: true })
+      writeFileSync(oldPath, placeholderOf(file), { flush: true, mode: dataFileMode })
     } catch {
       // The directory cannot be written, which the next write of a row reports. The next start tries again.
     }

@@ -2,6 +2,7 @@
 // new file replaces it.
 
 import Database from 'better-sqlite3'
+import { restrictDatabase } from '../file-modes.ts'
 import type { FileRecovery } from '../recovery/file-recovery.ts'
 import { StorageError } from '../storage-error.ts'
 import type { DataFile } from './data-files.ts'
@@ -46,6 +47,7 @@ function tryOpen(options: OpenOptions): Database.Database | undefined {
   let database: Database.Database | undefined
   try {
     recovery.checkHeaders(path)
+    restrictDatabase(path)
     database = new Database(path, { timeout: lockTimeout })
     configure(database, options)
     return database

@@ -19,6 +19,11 @@ import { type SharedFlags, sharedFlags } from './shared-flags.ts'
 export interface CliIo extends Streams {
   /** Set for a command if a person reads its output, and has asked for no particular format. */
   readonly screen?: Screen | undefined
+  /**
+   * Waits until standard output has taken all text so far. Resolves with false if its reader is gone, as with `| head`.
+   * Rejects with a CommandLineError if the text could not be written. Absent if writes neither wait nor fail.
+   */
+  readonly flushStdout?: () => Promise<boolean>
   /** Reads all of standard input, as a Go string. Resolves with undefined if standard input is a terminal. */
   readStdin(): Promise<string | undefined>
   /** Runs the server until it is stopped. Resolves with the exit code. */
@@ -28,6 +33,8 @@ export interface CliIo extends Streams {
 /** The parsed command line of a command. */
 export interface Invocation<F extends FlagTable = Record<never, never>> {
   readonly flags: FlagValues<Omit<SharedFlags, keyof F> & F>
+  /** The flags that were set, on the command line or in a file of defaults, with their texts. */
+  readonly given: Scanned['given']
   readonly operands: readonly string[]
   /**
    * Whether to print JSON where amtool ignores --output. Scripts written for amtool rely on its output, so this is true
@@ -84,7 +91,7 @@ export function defineCommand<F extends FlagTable>(definition: CommandDefinition
       // The terminal of `docker exec -t … | grep` has no size.
       const width = isForPerson && isTerminal(streams, 'stdout') && streams.terminals?.columns
       const io = { ...streams, screen: width ? new Screen(width, given.has('date.format')) : undefined }
-      return definition.run({ flags: values, operands, io, asksForJson, isAmtool }).catch((error: unknown) => {
+      return definition.run({ flags: values, given, operands, io, asksForJson, isAmtool }).catch((error: unknown) => {
         throw error instanceof ConfigError ? new ConfigError(nameFileFlags(error.problems, values)) : error
       })
     },

@@ -151,7 +151,7 @@ test.each<[readonly string[], string | RegExp]>([
 13:05  web (webhook) was notified: all alerts resolved.  {alertname="Brief", team="web"}
 `,
   ],
-  [['--receiver=web', '-n1'], /^13:05 {2}web \(webhook\) was notified: all alerts resolved.*\n$/],
+  [['--receiver=web', '-n1'], /^13:05 {2}web \(webhook\) was notified: all alerts resolved.*\nThere are older.*\n$/],
   [['Down', '--all'], /was not notified again.*\(11 times until 13:55\)/],
   [['--kind=silence created'], /^13:00 {2}timeline created a silence: clear \[2J\n$/],
   [['Brief', '--to=2026-01-05 13:00:10', '-ojson'], /^\{"id":.*"kind":"alert firing".*\}\n$/],

@@ -102,6 +102,11 @@ export class ApiClient implements AsyncDisposable {
     this.#deadline = Math.min(this.#deadline, this.#clock.now() + limit)
   }
 
+  /** Gives the following requests the whole time limit again, for a command that sends any number of them. */
+  restartTimeout(): void {
+    this.#deadline = this.#clock.now() + this.#timeout
+  }
+
   async delete(path: string): Promise<void> {
     await this.#send({ method: 'DELETE', url: new URL(path, this.#base), headers: this.#headers })
   }

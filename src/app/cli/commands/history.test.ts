@@ -17,7 +17,8 @@ test.each([
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   const argv = ['history', `--limit=${limit}`, '--date.format=2006', `--alertmanager.url=${url}`]
-  expect(await runCommand(argv, undefined, { isTerminal: true })).toMatchObject({ stdout, stderr })
+  for (const isTerminal of [true, false])
+    expect(await runCommand(argv, undefined, { isTerminal })).toMatchObject({ stdout, stderr })
 })
 
 test.each([

@@ -1,13 +1,14 @@
 // `history`: lists what has happened to alerts, notifications, silences and the configuration, and follows what
 // happens.
 
-import type { WireHistory, WireHistoryEntry } from '../../../features/history/schema.ts'
-import { type Duration, day, minute, second } from '../../../model/time/instant.ts'
+import type { WireHistoryEntry } from '../../../features/history/schema.ts'
+import { type Duration, day, type Instant, minute, second } from '../../../model/time/instant.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { pause, SystemClock } from '../../../platform/event-loop/clock.ts'
 import { readAlertSelection } from '../alert-selection.ts'
 import { ApiError, connect, type Parameters } from '../client/api-client.ts'
+import { findPages, type HistoryPage } from '../client/history-pages.ts'
 import { defineCommand, type Invocation } from '../command.ts'
 import { entryAlerts, entryLine, entryLines } from '../output/format-history.ts'
 import { jsonLine, localTimes } from '../output/output-format.ts'
@@ -39,7 +40,11 @@ const flags = {
     help: 'Only entries of these kinds, comma-separated, such as `notification sent,attempt failed`.',
   }),
   search: text({ placeholder: 'WORDS', help: 'Only entries containing these words.' }),
-  limit: text({ short: 'n', default: '50', help: 'How many of the latest entries to list.' }),
+  limit: text({
+    short: 'n',
+    default: '50',
+    help: 'How many of the latest entries to list. With --from, the default is all of them.',
+  }),
   all: toggle({ help: 'Also list flushes that had nothing to send, and groups opening and closing.' }),
   follow: toggle({ short: 'f', help: 'Keep printing new entries until interrupted.' }),
 }
@@ -50,29 +55,29 @@ export const history = defineCommand({
   details: `  tocsin history DiskFull --from=-2h      past events for alerts with this name
   tocsin history --follow --receiver=db   what is sent to db, as it happens
 
-With --output=json, each line is one entry.`,
+With --output=json, each line is one entry. If the list is cut, a line on standard error says so.
+--timeout applies to each request, so a long list may take longer.`,
   operandName: 'fingerprint or matchers',
   maxOperands: Number.POSITIVE_INFINITY,
   flags,
   run: async (invocation) => {
     const { flags } = invocation
-    const limit = Number(flags.limit)
-    if (!Number.isInteger(limit) || limit < 0)
-      throw new CommandLineError(`--limit: "${flags.limit}" is not a number such as 50`)
+    const limit = readLimit(invocation)
     if (flags.follow && flags.to !== '') throw new CommandLineError('--follow has no end: remove --to')
     const printer = new HistoryPrinter(invocation, await conditionsOf(invocation))
-    const range = readRange(invocation)
-    // One entry more than the limit shows whether the list is cut.
-    const found = await printer.read(range, flags.follow ? limit : limit + 1)
-    const entries = found.length > limit ? found.slice(1) : found
-    printer.print(entries)
-    if (found.length > limit)
-      printNote(invocation.io, `There are older entries. To see them, set --limit higher than ${limit}.`)
-    if (found.length === 0 && !flags.follow)
-      printNote(invocation.io, 'No entry matches. Names must be exact; --search also finds the beginning of a word.')
-    return flags.follow ? printer.follow(entries) : 0
+    const isStillRead = await printer.list(readRange(invocation), limit)
+    if (isStillRead && flags.follow) await printer.follow()
+    return 0
   },
 })
+
+function readLimit({ flags: { from, limit }, given }: Invocation<typeof flags>): number {
+  if (from !== '' && !given.has('limit')) return Number.POSITIVE_INFINITY
+  const count = Number(limit)
+  if (!Number.isInteger(count) || count < 0)
+    throw new CommandLineError(`--limit: "${limit}" is not a number such as 50`)
+  return count
+}
 
 function readRange({ flags: given, io }: Invocation<typeof flags>): Parameters {
   const from = readPastTime('from', given.from)
@@ -105,35 +110,103 @@ async function conditionsOf({ flags: given, operands }: Invocation<typeof flags>
 class HistoryPrinter {
   readonly #invocation: Invocation<typeof flags>
   readonly #conditions: Parameters
+  readonly #clock = new SystemClock()
   /** The last entries on the screen. */
   #printed: readonly WireHistoryEntry[] = []
+  /** When the last search began. */
+  #searchedAt: Instant = this.#clock.now()
+  /** The next poll asks for what was written after this entry. */
+  #lastId: number | undefined
+  /** The entries after `#lastId` that are printed already. */
+  #printedIds: ReadonlySet<number> = new Set()
 
   constructor(invocation: Invocation<typeof flags>, conditions: Parameters) {
     this.#invocation = invocation
     this.#conditions = conditions
   }
 
-  /** Returns the latest entries, oldest first. Each call has its own connection, so that --timeout applies to each. */
-  async read(range: Parameters, limit: number): Promise<readonly WireHistoryEntry[]> {
+  /** Prints the latest entries of a time range, and says what is missing. Returns false if the reader is gone. */
+  async list(range: Parameters, limit: number): Promise<boolean> {
+    const { flags, io } = this.#invocation
     await using api = await connect(this.#invocation)
-    const entries: WireHistoryEntry[] = []
-    let cursor: Parameters = []
-    while (entries.length < limit) {
-      const parameters: Parameters = [
-        ...this.#conditions,
-        ...range,
-        ...cursor,
-        ['limit', `${Math.min(1000, limit - entries.length)}`],
-      ]
-      const page = await api.get<WireHistory>('api/tocsin/v1/history', { key: 'entries' }, parameters)
-      entries.push(...page.entries)
-      if (page.next === undefined) break
-      cursor = [['cursor', page.next]]
+    const { pages, hasOlder } = await findPages(api, [...this.#conditions, ...range], limit)
+    const total = pages.reduce((sum, { ids }) => sum + ids.length, 0)
+    let count = 0
+    try {
+      for (const page of pages) {
+        const entries = await page.entries()
+        if (!(await this.#print(entries))) return false
+        count += entries.length
+      }
+    } catch (error) {
+      if (error instanceof CommandLineError)
+        printRemark(io, `The list is incomplete: it stops after ${count} of ${total} entries.`)
+      throw error
     }
-    return entries.reverse()
+    if (count < total)
+      printRemark(io, `The list is incomplete: the server has deleted ${total - count} of ${total} entries meanwhile.`)
+    if (hasOlder) printRemark(io, `There are older entries. To see them, set --limit higher than ${limit}.`)
+    else if (total === 0 && !flags.follow)
+      printNote(io, 'No entry matches. Names must be exact; --search also finds the beginning of a word.')
+    this.#advance(pages)
+    return true
   }
 
-  print(entries: readonly WireHistoryEntry[]): void {
+  /** Ends when the reader is gone, or with an error that the server reports. While the server is down, it waits. */
+  async follow(): Promise<void> {
+    if (this.#lastId === undefined) this.#advance((await this.#read([], 1)).pages)
+    let isDown = false
+    for (;;) {
+      await pause(this.#clock, pollInterval)
+      const entries = await this.#poll().catch((error: unknown) => {
+        if (!(error instanceof CommandLineError) || (error instanceof ApiError && error.status < 500)) throw error
+        if (!isDown) this.#invocation.io.stderr(`${error.message}. Waiting for the server.\n`)
+        return undefined
+      })
+      isDown = entries === undefined
+      if (!(await this.#print(entries ?? []))) return
+    }
+  }
+
+  /** Returns the entries that were written since the last search, oldest first. */
+  async #poll(): Promise<readonly WireHistoryEntry[]> {
+    const now = this.#clock.now()
+    const range: Parameters = [
+      ['from', wireTime(this.#searchedAt - lookBack)],
+      ['after_id', `${this.#lastId ?? 0}`],
+    ]
+    const { pages, entries } = await this.#read(range, Number.POSITIVE_INFINITY)
+    const unseen = entries.filter(({ id }) => !this.#printedIds.has(id))
+    this.#advance(pages)
+    this.#searchedAt = now
+    return unseen
+  }
+
+  async #read(
+    range: Parameters,
+    limit: number,
+  ): Promise<{ readonly pages: readonly HistoryPage[]; readonly entries: readonly WireHistoryEntry[] }> {
+    await using api = await connect(this.#invocation)
+    const { pages } = await findPages(api, [...this.#conditions, ...range], limit)
+    const entries: WireHistoryEntry[] = []
+    for (const page of pages) entries.push(...(await page.entries()))
+    return { pages, entries }
+  }
+
+  /**
+   * Sets where the next poll begins. Only the newest page counts, because it was fetched first. An older page may have
+   * an expiry that was recorded afterwards, and its id would skip other entries of that time.
+   */
+  #advance(pages: readonly HistoryPage[]): void {
+    const newest = pages.at(-1)
+    if (newest === undefined) return
+    const lastId = Math.max(...newest.ids)
+    this.#lastId = lastId
+    this.#printedIds = new Set(pages.flatMap(({ ids }) => ids.filter((id) => id > lastId)))
+  }
+
+  /** Waits for the reader, so that a slow one does not fill the memory. Returns false if the reader is gone. */
+  async #print(entries: readonly WireHistoryEntry[]): Promise<boolean> {
     const { flags, io } = this.#invocation
     const withLocalTimes = localTimes(flags)
     const lineOf = (entry: WireHistoryEntry): string =>
@@ -141,35 +214,6 @@ class HistoryPrinter {
     if (io.screen) printLines(io, entryLines(entries, this.#printed, io.screen, withLocalTimes))
     else io.stdout(entries.map(flags.output === 'json' ? jsonLine : lineOf).join(''))
     this.#printed = [...this.#printed, ...entries].slice(-200)
-  }
-
-  /** Ends only with an error that the server reports. While the server is down, it waits. */
-  async follow(printed: readonly WireHistoryEntry[]): Promise<never> {
-    const clock = new SystemClock()
-    const latest = printed.length > 0 ? printed : await this.read([], 1)
-    let lastId = latest.reduce((last, { id }) => Math.max(last, id), 0)
-    let polledAt = clock.now()
-    let isDown = false
-    for (;;) {
-      await pause(clock, pollInterval)
-      try {
-        const now = clock.now()
-        const entries = await this.read(
-          [
-            ['from', wireTime(polledAt - lookBack)],
-            ['after_id', `${lastId}`],
-          ],
-          Number.POSITIVE_INFINITY,
-        )
-        this.print(entries)
-        lastId = entries.reduce((last, { id }) => Math.max(last, id), lastId)
-        polledAt = now
-        isDown = false
-      } catch (error) {
-        if (!(error instanceof CommandLineError) || (error instanceof ApiError && error.status < 500)) throw error
-        if (!isDown) this.#invocation.io.stderr(`${error.message}. Waiting for the server.\n`)
-        isDown = true
-      }
-    }
+    return io.flushStdout?.() ?? true
   }
 }

@@ -214,9 +214,9 @@ export type TocsinEvent =
       readonly tables: readonly string[]
       readonly error: string
     }
-  /** The start waits, because another process has locked a file of the directory. */
   /** Other users of the machine have rights on these files, and the process could not take them away. */
   | { readonly type: 'storage exposed'; readonly files: readonly string[] }
+  /** The start waits, because another process has locked a file of the directory. */
   | { readonly type: 'storage locked'; readonly directory: string; readonly maxWait: Duration }
   | { readonly type: 'storage recovered'; readonly file: string }
   /** Emitted when the disk has not responded for some seconds, and when it responds again. */

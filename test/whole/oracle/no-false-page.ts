@@ -64,17 +64,16 @@ function findFalsehood(message: Message, views: readonly View[], evidence: Evide
     const isOfFormerMember = isDigest && !isFiring && evidence.isEverOffCall(message, message.at, message.at)
     const isEndOfFormerRota =
       resolved.includes(alert) && (isOfFormerMember || changesRotas(evidence.allDuring(0, message.at)))
+    const isKeptBack = (view: View) =>
+      isSuppressedFor(view, alert, message) && !mayCloseIncident(view, alert, { message, evidence })
     const isLeftOut = (view: View) =>
-      !mayCloseIncident(view, alert, { message, evidence }) &&
       !(routesOf(view.setup, alert).some((route) => sendsMutedEnds(view.setup, route)) && resolved.includes(alert)) &&
       (isEndOfFormerRota ? [{ ...view.setup, routes: [] }, view.setup] : isEndOfStep ? setups : [view.setup]).every(
-        ({ routes = [] }) => isSuppressedFor({ ...view, setup: { ...view.setup, routes } }, alert, message),
+        ({ routes = [] }) => isKeptBack({ ...view, setup: { ...view.setup, routes } }),
       )
     if (views.every(isLeftOut)) return `has ${alert}, which is suppressed`
     const isPlainlyLeftOut = (view: View) =>
-      !mayCloseIncident(view, alert, { message, evidence }) &&
-      !routesOf(view.setup, alert).some((route) => sendsMutedEnds(view.setup, route)) &&
-      isSuppressedFor(view, alert, message)
+      !routesOf(view.setup, alert).some((route) => sendsMutedEnds(view.setup, route)) && isKeptBack(view)
     if (views.every(isPlainlyLeftOut)) evidence.allow('an end on a muted path')
     const isRouted = ({ setup }: View) =>
       routesOf(setup, alert).some((route) => chainOf(setup, route.receiver).some(({ name }) => name === receiver))

@@ -180,13 +180,14 @@ describe('no resolution is sent', () => {
 
 describe('a suppressed resolution causes no message in which an alert fires', () => {
   const both = '30s /a first notification: A B'
+  const ended = '2h30s /a all alerts resolved: -A -B'
   test.each<Case>([
-    ['while its sibling is not silenced', usual(), { ...repaired, '0s': fire('A', 'B') }, [both]],
+    ['while its sibling is not silenced', usual(), { ...repaired, '0s': fire('A', 'B'), '2h': end('B') }, [both, ended]],
     [
       'when the silence of its sibling ends',
       usual(),
-      { ...repaired, '0s': fire('A', 'B'), '2m': silenceOf('A|B', '+30m') },
-      [both],
+      { ...repaired, '0s': fire('A', 'B'), '2m': silenceOf('A|B', '+30m'), '2h': end('B') },
+      [both, ended],
     ],
   ])('%s', delivers)
 })

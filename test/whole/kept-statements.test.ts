@@ -4,6 +4,7 @@
 import { expect, test } from 'vitest'
 import { check } from './check.ts'
 import type { Setup } from './scenario.ts'
+import type { HistoryEntry } from './trace.ts'
 
 const integrations = [{ kind: 'webhook', sendResolved: true }] as const
 const receivers = [
@@ -42,4 +43,23 @@ test('the history says that an alert has ended within group_wait', async () => {
   expect(trace.histories[0]?.map(({ text }) => text)).toContainEqual(
     expect.stringContaining('resolved before group_wait elapsed'),
   )
+})
+
+test('the history of each replica has the resolution of a silenced alert', async () => {
+  const alert = 'DatabaseDown'
+  const { trace } = await check({
+    members: 2,
+    lifetime: 86_400,
+    setup,
+    steps: [
+      fire(10),
+      { at: 60, do: 'silence', alert, for: 3600 },
+      { at: 200, do: 'resolve', alert },
+      { at: 400, do: 'explain', alert, offset: 0 },
+    ],
+  })
+  const isResolution = ({ kind, at, alerts }: HistoryEntry) =>
+    kind === 'notification sent' && alerts.includes(alert) && at > trace.start + 200_000 && at < trace.start + 400_000
+  const senders = trace.histories.map((history) => history.filter(isResolution).map((each) => each.isSentByOther))
+  expect(senders.flat().sort()).toEqual([false, true])
 })

@@ -6,8 +6,8 @@
 // So they cannot cause a message about an alert that fires, and the next alert opens a new group with its own timer.
 
 import { keepsIncidents } from '../../integrations/registry.ts'
-import { type Alert, compareAlerts, isResolvedAt } from '../../model/alert.ts'
-import { type Destination, idOf } from '../../model/delivery-path.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { idOf } from '../../model/delivery-path.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
@@ -18,13 +18,20 @@ import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { DeliveryChain } from '../delivery/delivery-chain.ts'
 import type { Target } from '../delivery/retries/delivery-loops.ts'
-import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
+import { type Group, groupKeyFor } from '../dispatch/group.ts'
 import type { Generation } from '../generation/generation.ts'
 import { ExpiredEntries, type ExpiredEntriesOptions } from '../notification-log/expired-entries.ts'
-import type { LastNotification } from '../notification-log/last-notification.ts'
 import type { LogEntry } from '../notification-log/log-entry.ts'
 import { mutedByTimes, type TimedRoute } from '../pipeline/time-intervals.ts'
 import { groupLabelsFor, matchRoutes, type Route } from '../routing/route.ts'
+import {
+  findOpenIncidents,
+  type IncidentSources,
+  lackedBy,
+  type OpenIncident,
+  routesOfGroup,
+  withExpiredEntry,
+} from './find-open-incidents.ts'
 import { markedForPath } from './marked-for-path.ts'
 import type { RetiredPaths } from './retired-paths.ts'
 
@@ -53,30 +60,23 @@ interface Withheld extends Pick<Group, 'key' | 'labels'> {
   retriedUntil: Instant
 }
 
-/** An integration whose last message was firing, and the notification with the resolutions that it lacks. */
-interface OpenIncident {
-  readonly notification: Notification
-  readonly target: Target
-  /** The routes that lead to it. There are several if routes have the same matchers and receiver. */
-  readonly routes: readonly Route[]
-}
-
 export class OpenIncidents {
   readonly #options: OpenIncidentsOptions
-  readonly #expiredEntries: ExpiredEntries
+  readonly #sources: IncidentSources
   /** By the key of the group. */
   readonly #withheld = new Map<string, Withheld>()
   #isStopped = false
 
   constructor(options: OpenIncidentsOptions) {
     this.#options = options
-    this.#expiredEntries = new ExpiredEntries(options)
+    const { clock, deliveries, retiredPaths } = options
+    this.#sources = { clock, deliveries, retiredPaths, expiredEntries: new ExpiredEntries(options) }
   }
 
   /** Call this when resolved alerts leave a group. Keeps those whose resolution an integration lacks. */
   keep(resolved: readonly Alert[], { route, key, labels }: GroupIdentity): void {
     if (!route.closesSuppressedIncidents) return
-    const incidents = this.#incidentsOn([route], { key, labels }, resolved)
+    const incidents = findOpenIncidents({ key, labels, resolved }, [route], this.#sources)
     if (incidents.length === 0) return
     const withheld = this.#withheld.get(key) ?? newWithheld({ key, labels })
     this.#withheld.set(key, withheld)
@@ -117,6 +117,11 @@ export class OpenIncidents {
     }
   }
 
+  /** Returns the resolved alerts that have left the groups with this key, and whose resolution is still owed. */
+  withheldOf(groupKey: string): readonly Alert[] {
+    return [...(this.#withheld.get(groupKey)?.alerts.values() ?? [])]
+  }
+
   /** The alerts that must stay on disk for `start`. */
   fingerprints(): Iterable<Fingerprint> {
     return this.#withheld.values().flatMap(({ alerts }) => alerts.keys())
@@ -131,8 +136,7 @@ export class OpenIncidents {
     const group = groups.find(({ route }) => route.id === routeId)
     const alerts = group?.route.closesSuppressedIncidents ? [...group.alerts] : []
     if (alerts.length === 0 || !alerts.every((alert) => isResolvedAt(alert, now))) return []
-    const left = this.#withheld.get(path.group)?.alerts.values() ?? []
-    return [...alerts, ...Array.from(left).filter(({ labels }) => !group?.has(labels.fingerprint))]
+    return [...alerts, ...this.withheldOf(path.group).filter(({ labels }) => !group?.has(labels.fingerprint))]
   }
 
   /**
@@ -142,15 +146,19 @@ export class OpenIncidents {
   expectedAt(at: Instant, snapshot: Notification, target: Target): readonly Alert[] {
     const alerts = this.endedAlertsOf(snapshot)
     if (alerts.length === 0 || this.#isMuted(target, [snapshot], at)) return []
-    return lackedBy(this.#lastOf(snapshot.groupKey, target), target, alerts)
+    return lackedBy(withExpiredEntry(target, snapshot.groupKey, this.#sources.expiredEntries), alerts)
   }
 
   /**
-   * Await this just before the garbage collection of the notification log. Forgets the alerts that no integration has as
-   * firing any more, and saves the log entries that are still needed for a resolution.
+   * Await this just before the garbage collection of the notification log. Forgets the alerts that no integration has
+   * as firing any more, and saves the log entries that are still needed for a resolution.
    */
   async gc(budget: TimeBudget): Promise<void> {
-    await this.#expiredEntries.update((entry) => this.#awaitsResolution(entry), this.#options.clock.now(), budget)
+    await this.#sources.expiredEntries.update(
+      (entry) => this.#awaitsResolution(entry),
+      this.#options.clock.now(),
+      budget,
+    )
     for (const withheld of this.#withheld.values()) {
       const lacked = new Set(this.#incidentsOf(withheld).flatMap(({ notification }) => notification.alerts))
       for (const [fingerprint, alert] of withheld.alerts) if (!lacked.has(alert)) withheld.alerts.delete(fingerprint)
@@ -190,8 +198,7 @@ export class OpenIncidents {
   }
 
   #isDue({ notification, target, routes }: OpenIncident, withheld: Withheld): boolean {
-    const last = this.#lastOf(notification.groupKey, target)
-    if (last?.mayStillFire(notification.alerts)) return false
+    if (target.last?.mayStillFire(notification.alerts)) return false
     // The time intervals of a route apply only to its own receiver, not to one that a reload has replaced.
     const own = routes.filter(({ receiver }) => receiver === routeReceiverOf(notification))
     return !this.#hasGroup(routes, withheld) && !this.#isMuted(target, own, notification.now)
@@ -217,7 +224,7 @@ export class OpenIncidents {
     const route = routes.find(({ id }) => id === routeId) as Route
     const { labels: routeLabels } = await current().renderRouteLabels({ ...notification, receiver: route.receiver })
     if (withheld.timer !== timer) return false
-    this.#expiredEntries.restore(groupKey, integration)
+    this.#sources.expiredEntries.restore(groupKey, integration)
     const handle = withheld.handles.get(idOf(notification)) ?? { groupKey }
     withheld.handles.set(idOf(notification), handle)
     const marked = markedForPath({ ...notification, routeLabels }, route, current())
@@ -243,47 +250,9 @@ export class OpenIncidents {
     const resolved = [...withheld.alerts.values()].filter((alert) =>
       isResolvedAt(alerts.find(alert.labels.fingerprint) ?? alert, clock.now()),
     )
-    const matching = resolved.flatMap((alert) =>
-      matchRoutes(current().config.route, alert.labels).filter((route) =>
-        groupLabelsFor(route, alert.labels).equals(labels),
-      ),
-    )
-    // A group that a reload has moved keeps its old key, so another key only counts if no route has this one.
-    const routes = [...Map.groupBy(new Set(matching), ({ receiver }) => receiver).values()].flatMap((ofReceiver) => {
-      const withKey = ofReceiver.filter((route) => groupKeyFor(route, labels) === key)
-      return withKey.length > 0 ? withKey : ofReceiver
-    })
-    return this.#incidentsOn(routes, withheld, resolved).filter((incident) =>
-      incident.routes.some((route) => route.closesSuppressedIncidents),
-    )
-  }
-
-  /** Covers the receivers of these routes, and the steps, rota members and fallbacks that the group has notified. */
-  #incidentsOn(
-    routes: readonly Route[],
-    { key, labels }: Pick<Group, 'key' | 'labels'>,
-    resolved: readonly Alert[],
-  ): readonly OpenIncident[] {
-    const { clock, deliveries, retiredPaths } = this.#options
-    const now = clock.now()
-    const byDestination = new Map<string, Notification>()
-    for (const route of routes) {
-      const own = snapshotOf({ route, key, labels, alerts: [], nextFlush: now + route.groupInterval }, now)
-      for (const each of [own, ...retiredPaths.incidentsOf(own).map(({ notification }) => notification)])
-        if (!byDestination.has(idOf(each)) || routeReceiverOf(each) === route.receiver)
-          byDestination.set(idOf(each), each)
-    }
-    return [...byDestination.values()].flatMap((notification) =>
-      deliveries.loops.targetsOf(notification, undefined).flatMap((target) => {
-        const alerts = lackedBy(this.#lastOf(notification.groupKey, target), target, resolved)
-        if (alerts.length === 0) return []
-        return { notification: { ...notification, alerts }, target, routes: routesTo(notification, routes) }
-      }),
-    )
-  }
-
-  #lastOf(groupKey: string, { integration, last }: Target): LastNotification | undefined {
-    return last ?? this.#expiredEntries.last(groupKey, integration)
+    const group = { key, labels, resolved }
+    const incidents = findOpenIncidents(group, routesOfGroup(group, current().config.route), this.#sources)
+    return incidents.filter(({ routes }) => routes.some((route) => route.closesSuppressedIncidents))
   }
 
   /** Entries on other paths need no saving, because the log keeps them while their group fires. */
@@ -298,19 +267,4 @@ export class OpenIncidents {
 
 function newWithheld({ key, labels }: { readonly key: string; readonly labels: LabelSet }): Withheld {
   return { key, labels, alerts: new Map(), handles: new Map(), timer: undefined, retriedUntil: 0 }
-}
-
-/** Returns the routes at which a path begins, or all routes if a reload has replaced its receiver. */
-function routesTo(destination: Destination, routes: readonly Route[]): readonly Route[] {
-  const own = routes.filter(({ receiver }) => receiver === routeReceiverOf(destination))
-  return own.length > 0 ? own : routes
-}
-
-/** Returns the resolved alerts that an integration needs in order to close the group's incident. */
-function lackedBy(
-  last: LastNotification | undefined,
-  { sendResolved }: Target,
-  resolved: readonly Alert[],
-): readonly Alert[] {
-  return last && sendResolved ? last.stillOpenAmong(resolved).toSorted(compareAlerts) : []
 }

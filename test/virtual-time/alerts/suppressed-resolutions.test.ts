@@ -182,7 +182,12 @@ describe('a suppressed resolution causes no message in which an alert fires', ()
   const both = '30s /a first notification: A B'
   const ended = '2h30s /a all alerts resolved: -A -B'
   test.each<Case>([
-    ['while its sibling is not silenced', usual(), { ...repaired, '0s': fire('A', 'B'), '2h': end('B') }, [both, ended]],
+    [
+      'while its sibling is not silenced',
+      usual(),
+      { ...repaired, '0s': fire('A', 'B'), '2h': end('B') },
+      [both, ended],
+    ],
     [
       'when the silence of its sibling ends',
       usual(),

@@ -4,6 +4,7 @@
 import type { DecodeContext } from '../../platform/schema/decode-context.ts'
 import type { Logins } from '../identity/known-names.ts'
 import { checkIdentityConfig } from '../identity/schema/check-identity-config.ts'
+import { identityConfig } from '../identity/schema/identity-schema.ts'
 
 /** The users and roles in force. */
 export interface AccessSettings extends Logins {
@@ -29,10 +30,17 @@ export function accessSettings(
 ): AccessSettings {
   const { diagnostics } = context
   const { basicAuthUsers } = logins
-  let { tocsin } = logins
-  if (tocsin?.hasRoles === false && previous?.tocsin?.hasRoles) {
-    const hint = 'Write role_bindings: [] to keep it so, or restart Tocsin to turn roles off.'
-    diagnostics.warn(context.positionOf(tocsin), 'role_bindings is gone, so no one has a role until a restart', hint)
+  // Deleting the last lines of the section leaves its key without a value, which must take the roles away too.
+  const isEmptied = previous?.tocsin?.hasRoles && context.hasKey(logins, 'tocsin')
+  let tocsin = logins.tocsin ?? (isEmptied ? identityConfig.zero : undefined)
+  if (tocsin !== undefined && !tocsin.hasRoles && previous?.tocsin?.hasRoles) {
+    const hint =
+      'Write role_bindings: [] to keep it so. A restart turns roles off, and whoever gets in is then an admin.'
+    diagnostics.warn(
+      context.positionOf(logins, 'tocsin'),
+      'role_bindings is gone, so no one has a role until a restart',
+      hint,
+    )
     const decoded = tocsin
     tocsin = { ...decoded, hasRoles: true }
     context.extendOrigin(tocsin, decoded, [])

@@ -89,6 +89,8 @@ test.each([
 test.each([
   ['the key role_bindings beside tokens', withToken, { tocsin: { tokens: tokenRoles.tokens } }, ci, 403],
   ['the key role_bindings beside passwords', withAda, { ...passwords, tocsin: {} }, ada, 403],
+  ['all lines of the section tocsin', withAda, { ...passwords, tocsin: null }, ada, 403],
+  ['all lines of a section with only tokens', withToken, { tocsin: null }, ci, 401],
   ['the last user of a file without roles', passwords, { basic_auth_users: null }, ada, 401],
   [
     'the last user of a file with a policy',
@@ -112,7 +114,6 @@ test.each([
   ['is empty', passwords, '', 200],
   ['has lost its users', passwords, { http_server_config: {} }, 200],
   ['has lost the section tocsin', withAda, passwords, 403],
-  ['has an empty section tocsin', withAda, { ...passwords, tocsin: null }, 403],
   [
     'has gained a token, but no role bindings yet',
     passwords,

@@ -65,7 +65,7 @@ test('the policy applies, and only admins can override it', async () => {
 
 test.each([
   [{ role_bindings: [{ role: 'viewer', tokens: ['dba'] }, admin] }, 'dba no longer has the role silencer'],
-  [{ tokens: tokenEntries('root') }, 'dba no longer has the role silencer'],
+  [{ tokens: tokenEntries('root') }, 'dba no longer exists'],
   [{ role_bindings: [{ ...dba, matchers: ['team="web"'] }, admin] }, 'only silence alerts within'],
   [{ silence_policy: [{ max_duration: '30m' }] }, 'longer than 30m'],
 ])('a saved schedule pauses while the configuration has %j', async (change, problem) => {

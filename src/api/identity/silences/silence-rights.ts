@@ -25,5 +25,6 @@ export function findSilenceRights(
   const canLogIn = knownNames(logins, identity.source)?.includes(identity.name) ?? true
   const grant = canLogIn ? findGrant(identity, tocsin.roleBindings) : undefined
   if (grant !== undefined && findMissingRole(grant, 'silence') === undefined) return { identity, grant, silencePolicy }
-  return { refused: `${identity.name} no longer has the role silencer: someone who has it must save the schedule` }
+  const loss = canLogIn ? 'no longer has the role silencer' : 'no longer exists'
+  return { refused: `${identity.name} ${loss}: someone with the role silencer must save the schedule` }
 }

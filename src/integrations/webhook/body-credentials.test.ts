@@ -109,14 +109,18 @@ test.each(['disk', '42', 'full'])('`key: %s` is hidden only after its key', asyn
   expect(status).toMatch(new RegExp(`key: <secret>.*topic: "?${word}`, 's'))
 })
 
-test.each(['signature: Prometheus', 'routing_key: database', 'dedup_key: node-01', 'auth: {type: certificate}'])(
-  'the value of `%s` stays readable in other fields',
-  async (field) => {
-    const word = /[\w-]+(?=}?$)/.exec(field)?.[0]
-    const { payload, error } = await send(`body: {${field}, text: about ${word}}`)
-    for (const shown of [payload, error]) expect(shown).toMatch(new RegExp(`<redacted>.*about ${word}`))
-  },
-)
+test.each([
+  'signature: Prometheus',
+  'routing_key: database',
+  'dedup_key: node-01',
+  'key: database-primary-01',
+  'key: KubePodCrashLooping',
+  'auth: {type: certificate}',
+])('the value of `%s` stays readable in other fields', async (field) => {
+  const word = /[\w-]+(?=}?$)/.exec(field)?.[0]
+  const { payload, error } = await send(`body: {${field}, text: about ${word}}`)
+  for (const shown of [payload, error]) expect(shown).toMatch(new RegExp(`<redacted>.*about ${word}`))
+})
 
 test.each<[string, string, (body: string) => string]>([
   ['without its key', 'password: zqzqzqzq', () => 'zqzqzqzq is wrong'],

@@ -17,12 +17,12 @@ export function isCredentialName(name: string): boolean {
 
 /**
  * Whether a credential is unlikely to occur in a message by chance, so that it can be hidden wherever it appears.
- * Unless its name leaves no doubt, the value must look random.
+ * Unless its name leaves no doubt, a part of the value must look random, which none of `database-primary-01` does.
  */
 export function isDistinctive(name: string, value: string): boolean {
-  if (value.length >= 16) return true
   if (certainName.test(name)) return value.length >= (/^[a-z]*$/i.test(value) ? 8 : 6)
-  return value.length >= 8 && /\d/.test(value) && /[a-z]/i.test(value)
+  const words = value.match(/[a-z\d]{8,}/gi) ?? []
+  return words.some((word) => word.length >= 20 || (/\d/.test(word) && (/[a-z]/i.test(word) || word.length >= 12)))
 }
 
 function wordsOf(name: string): readonly string[] {

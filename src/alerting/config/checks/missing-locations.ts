@@ -36,7 +36,8 @@ export function findRotasWithoutLocation(checked: ConfigAt, severity: 'error' | 
   const { decoded, context } = checked
   const zone = localZone(checked)
   if (zone === undefined) return []
-  const consequence = severity === 'warning' ? '; reloads are rejected until it has a location' : ''
+  const consequence =
+    severity === 'warning' ? '; reloads are rejected until it has a location' : '; it needs a location'
   return decoded.receivers.flatMap(({ name, rota }) => {
     if (rota === undefined || rota.location !== undefined || rota.nextIn !== '') return []
     return context.diagnostics.locate(severity, {

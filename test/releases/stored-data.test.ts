@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { parseDocument } from 'yaml'
 import { NotificationLog } from '../../src/alerting/notification-log/notification-log.ts'
 import { createApp } from '../../src/app/create-app.ts'
 import { parseOptions } from '../../src/app/options.ts'
@@ -142,7 +143,7 @@ for (const release of recordedReleases())
               ? ['/limited TocsinDigest firing', '/limited Held firing', '/db New firing']
               : ['/chat New firing']),
             ...(JSON.stringify(recording.state.alerts).includes('"OnCall"') ? ['/on-call-b OnCall firing'] : []),
-            ...(recording.endedUnreported ? ['/interrupted Interrupted resolved'] : []),
+            ...(recording.endedUnreported ? ['/interrupted Interrupted resolved', '/brisk Hushed resolved'] : []),
             ...(recording.maybeResolved ? ['/proxied Unclear resolved'] : []),
           ].sort(),
         )
@@ -188,6 +189,10 @@ for (const release of recordedReleases())
 
       test('notifies the alert that has resolved under a silence when it fires again', async () => {
         await using folder = await unpack()
+        // By default, the start closes the incident, and the alert is new anyway.
+        const config = parseDocument(readFileSync(join(folder.path, 'alertmanager.yml'), 'utf8'))
+        config.setIn(['route', 'notify_resolved_when_muted'], false)
+        await folder.write('alertmanager.yml', String(config))
         await using server = await start(folder.path, folder.clock)
         const [{ id }] = await server.get('/api/v2/silences?filter=alertname=~"Hushed"')
         await server.app.server.inject({ method: 'DELETE', url: `/api/v2/silence/${id}` })
@@ -211,7 +216,7 @@ for (const release of recordedReleases())
         ])
       })
 
-      test('sends nothing about that alert when the silence ends, and its group goes on under its key', async () => {
+      test('closes the incident of that alert once, and its group goes on under its key', async () => {
         await using folder = await unpack()
         await using server = await start(folder.path, folder.clock)
         await folder.clock.advance(minute)
@@ -222,12 +227,13 @@ for (const release of recordedReleases())
         // By then the deferred mail is given up. A shutdown would wait for its attempt, on a clock that no one
         // advances.
         await folder.clock.advance(2 * hour)
-        expect(server.sentTo('/brisk')).toEqual([])
+        expect(server.sentTo('/brisk')).toEqual(['/brisk Hushed resolved'])
+        expect(server.closed['/brisk']).toBe(endedUnreported['/brisk'])
 
         const labels = { alertname: 'Hushed', team: 'brisk', instance: 'another' }
         await server.post({ labels, endsAt: new Date(folder.clock.now() + minute).toISOString() })
         await folder.clock.advance(2 * minute)
-        expect(server.sentTo('/brisk')).toEqual(['/brisk Hushed firing', '/brisk Hushed resolved'])
+        expect(server.sentTo('/brisk').slice(1)).toEqual(['/brisk Hushed firing', '/brisk Hushed resolved'])
         expect(server.closed['/brisk']).toBe(endedUnreported['/brisk'])
       })
 

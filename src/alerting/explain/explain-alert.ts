@@ -201,7 +201,7 @@ function explainDestinations(
   about: LabelSet,
   sources: ExplanationSources,
 ): readonly ExplainedDestination[] {
-  const { deliveries, acknowledgements, rotas, at } = sources
+  const { deliveries, acknowledgements, openIncidents, rotas, at } = sources
   const { notification: passed } = previewStages(snapshot, { at }, sources)
   const duty = rotas.dutyAt(snapshot.receiver, addressedAt)
   const forecaster = flushes && new Forecaster(snapshot, { ...flushes, duty }, sources)
@@ -214,12 +214,13 @@ function explainDestinations(
       shiftEndsAt: duty?.endsAt,
       targets: targets.map((target) => {
         const update = deliveries.loops.updateFor(passed, target)
+        const isClosed = openIncidents.expectedAt(at, { ...snapshot, groupKey }, target).length > 0
         const own = index === 0 ? forecaster : undefined
         const nearest = own && around(at, own.flushes(target, about))
         return {
           ...target,
           status: target.deliveryStatusOf(about),
-          reason: update?.alerts.length ? update.reason : undefined,
+          reason: update?.alerts.length ? update.reason : isClosed ? 'all alerts resolved' : undefined,
           isAcknowledged: acknowledgements.covers(passed),
           next: own?.next(target, about),
           // The forecast of a step ends when the escalation restarts, so what it has last may not be the last message.

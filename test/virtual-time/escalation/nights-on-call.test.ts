@@ -329,7 +329,7 @@ describe('with a second line and a lead', () => {
   test('an alert without a start is sent again after it has resolved under a silence', async () => {
     const begin = post(alert('B', { endsAt: '+1d' }))
     const actions = { '1s': [end('A'), begin], '20m': silence('s', 'alertname="B"'), '25m': end('B'), '2h': begin }
-    const lines = await night(team({ escalate: steps }), actions, '3h')
+    const lines = await night(team({ escalate: steps, notify_resolved_when_muted: false }), actions, '3h')
     expect(lines.slice(2).map((line) => line.split(' ', 2).join(' '))).toEqual([
       '2h30s /a',
       '2h15m30s /b',

@@ -163,7 +163,12 @@ test.each<[string, object, Steps, readonly string[]]>([
     { '10m': [silence('s', 'alertname="A"', { from: '+1h' }), expire('s')] },
     [],
   ],
-  ['ignores a resolved alert', renotify, { '10m': [forAnHour], '20m': [post(resolved('A'))] }, []],
+  [
+    'ignores a resolved alert',
+    renotify,
+    { '10m': [forAnHour], '20m': [post(resolved('A'))] },
+    ['20m30s /a all alerts resolved: -A'],
+  ],
   [
     'across restarts',
     renotify,

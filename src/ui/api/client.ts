@@ -5,6 +5,7 @@ import { t } from '@lingui/core/macro'
 import { authorHeader } from '../../model/author-header.ts'
 import { maxMisdirectedAttempts, misdirectedStatus } from '../../model/misdirected-requests.ts'
 import { type Duration, minute, second } from '../../model/time/instant.ts'
+import { outdatedStatus, versionHeader } from '../../model/version-header.ts'
 import type { PageClock } from '../page-clock.ts'
 
 /**
@@ -47,6 +48,11 @@ export function isMisdirected(error: unknown): boolean {
   return error instanceof ApiError && error.status === misdirectedStatus
 }
 
+/** Whether a write was refused because someone else has changed its object since the version in `basedOn`. */
+export function isOutdated(error: unknown): boolean {
+  return error instanceof ApiError && error.status === outdatedStatus
+}
+
 export interface RequestOptions {
   readonly method?: 'GET' | 'POST' | 'DELETE'
   /** A value that the client sends as JSON. */
@@ -55,6 +61,8 @@ export interface RequestOptions {
   readonly yaml?: string
   /** The name that the user has entered in this browser, for the history. */
   readonly author?: string
+  /** For a write: the `updatedAt` of the version that the user has seen. */
+  readonly basedOn?: string | undefined
   /**
    * For a response with lines of JSON: called with each line when it arrives. The last one is the result of the
    * request.
@@ -137,7 +145,7 @@ export class ApiClient {
   }
 
   async #request<T>(path: string, options: RequestOptions): Promise<T> {
-    const { method = 'GET', body, yaml, author, signal } = options
+    const { method = 'GET', body, yaml, author, basedOn, signal } = options
     const content = body === undefined ? yaml : JSON.stringify(body)
     const type = body === undefined ? 'application/yaml' : 'application/json'
     const csrfToken = method === 'GET' ? undefined : await this.#csrfToken()
@@ -147,6 +155,7 @@ export class ApiClient {
       headers: {
         accept: 'application/json',
         ...(csrfToken === undefined ? {} : { 'x-csrf-token': csrfToken }),
+        ...(basedOn === undefined ? {} : { [versionHeader]: basedOn }),
         ...(author === undefined ? {} : { [authorHeader]: encodeURIComponent(author.toWellFormed()) }),
         ...(content === undefined ? {} : { 'content-type': type }),
       },

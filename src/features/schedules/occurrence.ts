@@ -8,7 +8,7 @@ import type { Silence } from '../../model/silence.ts'
 import { silenceAnnotations } from '../../model/silence-annotations.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
-import { matchersOf, type Schedule, type Skip } from './schedule.ts'
+import { matchersOf, type Schedule, type Skip, type SparedSilence } from './schedule.ts'
 
 /** One time that a schedule applies. */
 export interface Occurrence {
@@ -51,11 +51,28 @@ export function silenceOf(occurrence: Occurrence): Silence {
   }
 }
 
+/** Returns the start of the occurrence that a silence of a schedule is linked to. */
+export function occurrenceStartOf({ annotations }: Silence): Instant {
+  return Date.parse(annotations.get(silenceAnnotations.occurrence))
+}
+
+/** Returns the id of the silence that the occurrence has kept from an earlier version, unless a later skip ends it. */
+export function sparedIdOf(occurrence: Occurrence): string | undefined {
+  return sparedSilencesOf(occurrence).find((each) => each.occurrence === occurrence.startsAt)?.id
+}
+
+function sparedSilencesOf({ schedule, skip }: Occurrence): readonly SparedSilence[] {
+  return (skip?.updatedAt ?? 0) > schedule.updatedAt ? [] : (schedule.spared ?? [])
+}
+
 /**
  * Whether the schedule was changed or deleted, or the occurrence skipped, since the silence was last updated. A newer
- * silence is left alone, because it can arrive from another instance before the change that has caused it.
+ * silence is left alone, because it can arrive from another instance before the change that has caused it, or a user
+ * may have recreated it.
  */
 export function isObsolete(silence: Silence, occurrence: Occurrence): boolean {
-  if (occurrence.schedule.isDeleted === true) return true
-  return silence.id !== silenceIdOf(occurrence) && silence.updatedAt.at <= changedAt(occurrence)
+  if (silence.id === silenceIdOf(occurrence)) return false
+  return (
+    silence.updatedAt.at <= changedAt(occurrence) && !sparedSilencesOf(occurrence).some(({ id }) => id === silence.id)
+  )
 }

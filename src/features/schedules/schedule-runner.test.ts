@@ -112,7 +112,7 @@ test('of two concurrent edits the later one wins, and both concurrent skips appl
 test('what an instance creates before it learns of a deletion is expired', async () => {
   const { a, clock, schedule, exchange, pending } = await pair()
   await exchange('records')
-  await a.store.delete(schedule, undefined)
+  await a.store.set(a.store.nextVersion({ ...schedule, isDeleted: true }, schedule))
   await clock.advance(3 * hour)
   await exchange('silences', 'silences')
   expect(pending()).toBe('')
@@ -124,7 +124,7 @@ test('a silence that was extended at an Alertmanager, and has lost its annotatio
   const times = { endsAt: timestampOf(clock.now() + 2 * day), updatedAt: timestampOf(clock.now()) }
   await a.silences.merge([{ ...row, silence: { ...row.silence, ...times, annotations: LabelSet.empty } }])
   expect(a.silences.get(row.key)).toMatchObject(times)
-  await a.store.delete(schedule, undefined)
+  await a.store.set(a.store.nextVersion({ ...schedule, isDeleted: true }, schedule))
   await clock.advance(minute)
   expect(a.silences.list().filter(({ endsAt }) => endsAt.at > clock.now())).toEqual([])
 })

@@ -6,13 +6,13 @@ import type { SilenceRefusal } from '../../alerting/silences/silence-change.ts'
 import type { SilenceStore } from '../../alerting/silences/silence-store.ts'
 import type { Attribution } from '../../model/events/event.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
-import { scheduleOf, silenceAnnotations } from '../../model/silence-annotations.ts'
+import { scheduleOf } from '../../model/silence-annotations.ts'
 import { type Duration, day, type Instant, minute, second } from '../../model/time/instant.ts'
 import { ChangeQueue } from '../../platform/event-loop/change-queue.ts'
 import { type Clock, every, type Timer, withTimeout } from '../../platform/event-loop/clock.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
-import { isObsolete, silenceIdOf, silenceOf } from './occurrence.ts'
+import { isObsolete, occurrenceStartOf, silenceIdOf, silenceOf, sparedIdOf } from './occurrence.ts'
 import type { Expand, Expansion, RecurrenceProblem } from './recurrence/recurrence.ts'
 import { findExcess } from './recurrence/recurrence-limits.ts'
 import { referenceTo, type Schedule } from './schedule.ts'
@@ -157,6 +157,7 @@ export class ScheduleRunner implements Disposable {
     const missing = dueStarts(expansion, { duration: schedule.recurrence.duration, now: clock.now() })
       .map((startsAt) => store.occurrence(schedule, startsAt))
       .filter((occurrence) => !occurrence.skip?.isSkipped && !silences.hasExisted(silenceIdOf(occurrence)))
+      .filter((occurrence) => sparedIdOf(occurrence) === undefined)
     if (missing.length === 0) return undefined
     const admitted = await admit(schedule, expansion)
     if ('code' in admitted) return admitted.message
@@ -187,8 +188,7 @@ export class ScheduleRunner implements Disposable {
       if (budget.countItem()) await budget.yield()
       const schedule = silence.endsAt.at > now ? store.getEvenIfDeleted(scheduleOf(silence) ?? '') : undefined
       if (schedule === undefined || !(schedule.isDeleted || this.#problems.has(schedule))) continue
-      const startsAt = Date.parse(silence.annotations.get(silenceAnnotations.occurrence))
-      if (isObsolete(silence, store.occurrence(schedule, startsAt)) && !this.#isClosed)
+      if (isObsolete(silence, store.occurrence(schedule, occurrenceStartOf(silence))) && !this.#isClosed)
         await silences.expire(silence.id)
     }
   }

@@ -1,7 +1,6 @@
 // Persists schedules and skips, and emits an event for each change. ScheduleRunner turns them into silences.
 
 import { randomUUID } from 'node:crypto'
-import type { Identity } from '../../api/identity/identity.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import { type Duration, day, type Instant } from '../../model/time/instant.ts'
@@ -9,7 +8,7 @@ import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
 import { changedAt, type Occurrence } from './occurrence.ts'
-import { decodeSchedule, decodeSkip, referenceTo, type Schedule, type ScheduleDraft, type Skip } from './schedule.ts'
+import { decodeSchedule, decodeSkip, referenceTo, type Schedule, type Skip } from './schedule.ts'
 
 /** How long a deleted schedule and a past skip are retained, for instances that were down. */
 const retention: Duration = 90 * day
@@ -32,7 +31,7 @@ export class ScheduleStore {
     this.#skips = options.records.collection({ name: 'schedule skips', decode: decodeSkip })
     this.#schedules.subscribe(({ value, previous }) => {
       if (value === undefined) return
-      const change = value.isDeleted ? 'deleted' : previous === undefined ? 'created' : 'changed'
+      const change = value.isDeleted ? 'deleted' : previous === undefined || previous.isDeleted ? 'created' : 'changed'
       this.#emit(value, { change, author: value.savedBy?.name })
     })
     this.#skips.subscribe(({ value }) => {
@@ -65,24 +64,36 @@ export class ScheduleStore {
     return { schedule, startsAt, skip: this.#skips.get(`${schedule.id}/${startsAt}`) }
   }
 
-  /** Returns the version that follows `previous`, or a new schedule. It is not stored yet. */
-  nextVersion(draft: ScheduleDraft & Pick<Schedule, 'savedBy'>, previous: Schedule | undefined): Schedule {
-    return { ...draft, id: previous?.id ?? randomUUID(), updatedAt: this.#timeAfter(previous?.updatedAt ?? 0) }
+  /** The starts of the skipped occurrences, by the id of their schedule. */
+  skippedStarts(): ReadonlyMap<string, readonly Instant[]> {
+    const skips = this.#skips.values().filter(({ isSkipped }) => isSkipped)
+    const groups = Map.groupBy(skips, ({ scheduleId }) => scheduleId)
+    return new Map([...groups].map(([id, own]) => [id, own.map(({ startsAt }) => startsAt)]))
   }
 
+  /**
+   * Returns the version that follows `previous`, or a new schedule. It is not stored yet.
+   * @param notBefore the last update of a silence that the version has to make obsolete
+   */
+  nextVersion(content: Omit<Schedule, 'id' | 'updatedAt'>, previous: Schedule | undefined, notBefore = 0): Schedule {
+    const updatedAt = Math.max(this.#timeAfter(previous?.updatedAt ?? 0), Math.ceil(notBefore))
+    return { ...content, id: previous?.id ?? randomUUID(), updatedAt }
+  }
+
+  /** Stores a version, which may be a deletion. */
   set(schedule: Schedule): RecordWrite {
-    return this.#schedules.set(schedule.id, schedule)
+    const expiresAt = schedule.isDeleted ? schedule.updatedAt + retention : undefined
+    return this.#schedules.set(schedule.id, schedule, { expiresAt })
   }
 
-  delete(schedule: Schedule, savedBy: Identity | undefined): RecordWrite {
-    const deleted = { ...this.nextVersion(schedule, schedule), savedBy, isDeleted: true }
-    return this.#schedules.set(schedule.id, deleted, { expiresAt: deleted.updatedAt + retention })
-  }
-
-  /** Skips an occurrence, or restores it. */
-  setSkip(occurrence: Occurrence, change: Pick<Skip, 'isSkipped' | 'author'>): RecordWrite {
+  /**
+   * Skips an occurrence, or restores it.
+   * @param notBefore as for `nextVersion`
+   */
+  setSkip(occurrence: Occurrence, change: Pick<Skip, 'isSkipped' | 'author'>, notBefore = 0): RecordWrite {
     const { schedule, startsAt } = occurrence
-    const skip = { ...change, scheduleId: schedule.id, startsAt, updatedAt: this.#timeAfter(changedAt(occurrence)) }
+    const updatedAt = Math.max(this.#timeAfter(changedAt(occurrence)), Math.ceil(notBefore))
+    const skip = { ...change, scheduleId: schedule.id, startsAt, updatedAt }
     const expiresAt = startsAt + schedule.recurrence.duration + retention
     return this.#skips.set(`${schedule.id}/${startsAt}`, skip, { expiresAt })
   }

@@ -27,6 +27,30 @@ export interface Schedule extends ScheduleDraft {
   readonly savedBy?: Identity | undefined
   /** A deleted schedule is retained, so that an instance can distinguish it from one that it has not received yet. */
   readonly isDeleted?: boolean
+  /** Silences of earlier versions that this one does not end, such as those outside the bounds of its author. */
+  readonly spared?: readonly SparedSilence[]
+  /** In a deleted schedule: the edits of the silences that the deletion has ended, in case it is restored. */
+  readonly edits?: readonly OccurrenceEdits[]
+}
+
+/** A silence that stands in for the one that a version would create for this occurrence. */
+export interface SparedSilence {
+  readonly id: string
+  /** The start of the occurrence. */
+  readonly occurrence: Instant
+}
+
+/** The fields in which the silence of an occurrence differs from its schedule. */
+export interface OccurrenceEdits {
+  /** The start of the occurrence. */
+  readonly occurrence: Instant
+  readonly matchers?: readonly MatcherInput[]
+  readonly startsAt?: Instant
+  readonly endsAt?: Instant
+  readonly createdBy?: string
+  readonly comment?: string
+  /** An empty text removes the annotation. */
+  readonly annotations?: Readonly<Record<string, string>>
 }
 
 /**
@@ -42,7 +66,7 @@ export interface Skip {
 }
 
 /** Returns the matchers, which were validated when the schedule was saved. */
-export function matchersOf({ matchers }: ScheduleDraft): readonly Matcher[] {
+export function matchersOf({ matchers }: Pick<ScheduleDraft, 'matchers'>): readonly Matcher[] {
   return matchers.map(({ type, name, value }) => Matcher.lazy(type, name, value))
 }
 
@@ -61,6 +85,7 @@ export function decodeSchedule(json: unknown): Schedule | undefined {
   const isValid =
     [...texts, ...matchers.flatMap(({ name, value }) => [name, value])].every((text) => typeof text === 'string') &&
     [updatedAt, updatedAt + recurrence.duration].every(isInstant) &&
+    [...(schedule.spared ?? []), ...(schedule.edits ?? [])].every(({ occurrence }) => isInstant(occurrence)) &&
     matchers.length > 0 &&
     matchers.every(({ type }) => isMatchType(type))
   return isValid ? schedule : undefined

@@ -49,7 +49,7 @@ export function schedulesFeature({ logger, api, webConfig, ports, membership, ..
     labels: ['change'],
   })
   return {
-    routes: scheduleRoutes({ ...api, schedules: { store, runner, expand: expander() } }),
+    routes: scheduleRoutes({ ...api, silences: needs.silences, schedules: { store, runner, expand: expander() } }),
     metrics: [states, changes],
     counts: { 'schedule changed': ({ change }) => changes.add(1, change) },
     logLines: {

@@ -52,7 +52,7 @@ export const WirePostableSchedule = w.named(
   'PostableSchedule',
   'The body of POST /api/tocsin/v1/schedules. Unknown fields are refused, and null counts as absent.',
   w.strictObject(
-    { ...scheduleFields, updatedAt: ignored, next: ignored, problem: ignored },
+    { ...scheduleFields, updatedAt: ignored, next: ignored, skipped: ignored, edited: ignored, leftAlone: ignored, problem: ignored },
     (key) => `a schedule has no field ${key}: use ${Object.keys(scheduleFields).join(', ')}`,
   ),
 )
@@ -78,6 +78,12 @@ export const WireSchedule = w.component('Schedule', 'A schedule. It can be poste
   matchers: w.list(WireMatcher),
   updatedAt: w.time,
   next: w.about(w.list(WireOccurrence), 'The first ten occurrences that have not ended.'),
+  skipped: w.optional(w.list(WireOccurrence), 'All occurrences that are skipped or expired, and have not ended. Absent if there are none.'),
+  edited: w.optional(w.list(WireOccurrence), 'The occurrences whose pending or active silence a user has extended or edited. Absent if there are none.'),
+  leftAlone: w.optional(
+    w.list(WireOccurrence),
+    'In the response to a change: the occurrences whose silences it has left as they are, because they are outside the bounds of the role.',
+  ),
   problem: w.optional(w.text, 'Why the schedule lacks a silence that it should have by now.'),
 })
 export type WireSchedule = w.Json<typeof WireSchedule>

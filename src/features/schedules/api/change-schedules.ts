@@ -1,24 +1,22 @@
 // The handlers that change schedules. They respond when the change is on disk, and the silences have followed it.
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Caller } from '../../../api/identity/caller.ts'
-import {
-  type ApiResponse,
-  emptyResponse,
-  errorResponse,
-  jsonResponse,
-  type Parsed,
-} from '../../../api/response/api-response.ts'
+import { type ApiResponse, errorResponse, jsonResponse, type Parsed } from '../../../api/response/api-response.ts'
 import { statusOfFailedWrite } from '../../../api/response/record-responses.ts'
 import { attributeTo } from '../../../api/v2/silences/silence-admission.ts'
 import { refusalResponse } from '../../../api/v2/silences/silence-handlers.ts'
 import { Location } from '../../../formats/go/time/location.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
+import type { Instant } from '../../../model/time/instant.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
 import { parseZonedTime } from '../../../model/time/zoned-time.ts'
+import { outdatedStatus, versionHeader } from '../../../model/version-header.ts'
 import type { RecordWrite } from '../../../platform/records/record-collection.ts'
+import { editedSilenceOf } from '../occurrence-edits.ts'
 import type { Schedule, ScheduleDraft } from '../schedule.ts'
 import type { WirePostableSchedule, WireSkip } from '../schema.ts'
-import { endedOccurrences } from './ended-occurrences.ts'
+import { planDeletion, planSave } from './carry-over.ts'
 import { parseSchedule } from './posted-schedule.ts'
 import {
   expandedSchedule,
@@ -26,54 +24,89 @@ import {
   getSchedule,
   nextStarts,
   type ScheduleDeps,
+  scheduleResponse,
   unknownSchedule,
+  viewOf,
   wireOccurrence,
 } from './read-schedules.ts'
-import { admitChange, admitSchedule } from './schedule-admission.ts'
+import { admitChange, admitSchedule, mayChange } from './schedule-admission.ts'
 
 const maxSchedules = 1000
+
+const outdated = jsonResponse(
+  'the schedule has changed since the version that this request is based on: read it again',
+  outdatedStatus,
+)
+
+const badVersion = errorResponse(400, `the header ${versionHeader} must be a time: the updatedAt of the schedule`)
 
 /** What the handlers need, and who has sent the request. */
 export interface ChangeContext {
   readonly deps: ScheduleDeps
   readonly rights: Caller | undefined
+  /** The result of `readVersionHeader`. Without it, a request overwrites any version. */
+  readonly basedOn?: Instant | undefined
 }
 
 /** POST /schedules: creates a schedule, or replaces the one with the given id. */
 export async function postSchedule(context: ChangeContext, body: WirePostableSchedule): Promise<ApiResponse> {
-  const { deps, rights } = context
+  const { deps, rights, basedOn } = context
   const { store } = deps.schedules
+  if (Number.isNaN(basedOn)) return badVersion
   const posted = parseSchedule(body, deps.clock.now())
   if (!posted.ok) return posted.response
   const { id = '' } = body
   await expandedSchedule(deps, id)
-  const previous = id === '' ? undefined : await findChangeable(context, id)
-  if (previous?.ok === false) return previous.response
+  const found = id === '' ? undefined : await findChangeable(context, id)
+  if (found?.ok === false) return found.response
+  const previous = found?.value
   const draft = await validateDraft(context, posted.value)
   if (!draft.ok) return draft.response
+  if (previous !== undefined && isNewer(previous, basedOn))
+    return hasContent(previous, draft.value) ? getSchedule(deps, id) : outdated
   const expansion = await expandRequested(deps, draft.value.recurrence)
   if (!expansion.ok) return expansion.response
-  const schedule = store.nextVersion({ ...draft.value, savedBy: rights?.identity }, previous?.value)
-  const admitted = await admitSchedule(schedule, { ...context, expansion: expansion.value })
+  const next = { ...draft.value, savedBy: rights?.identity }
+  const admitted = await admitSchedule(store.nextVersion(next, previous), { ...context, expansion: expansion.value })
   if ('code' in admitted) return refusalResponse(admitted)
-  // The checks above take time, and the bounds were checked for the version of their beginning.
-  if (store.get(id) !== previous?.value)
-    return jsonResponse('someone else has just changed the schedule: try again', 409)
-  if (previous === undefined && store.list().length >= maxSchedules)
+  const carried = previous && (await planSave(context, { previous, next, expansion: expansion.value }))
+  // The checks above take time, and were made for the version of their beginning.
+  if (store.getEvenIfDeleted(id) !== previous)
+    return basedOn === undefined
+      ? jsonResponse('someone else has just changed the schedule: try again', 409)
+      : postSchedule(context, body)
+  if (store.get(id) === undefined && store.list().length >= maxSchedules)
     return errorResponse(400, `there are ${maxSchedules} schedules already: delete some`)
-  // The skips come first, so that neither the runner nor a restart finds the new version without them.
-  const ended = previous === undefined ? [] : endedOccurrences(deps, previous.value, schedule)
-  const writes = [...ended.map((occurrence) => store.setSkip(occurrence, { isSkipped: true })), store.set(schedule)]
-  const written = Promise.all(writes).then((errors) => errors.find((error) => error !== undefined))
-  return (await apply(deps, schedule.id, written)) ?? getSchedule(deps, schedule.id)
+  const schedule = store.nextVersion({ ...next, ...carried?.fields }, previous, carried?.lastUpdate)
+  // Skips and edited silences come first, so that neither the runner nor a restart finds the version without them.
+  const writes = previous && carried ? writeSkips(deps, previous, carried.skips) : []
+  const added = (carried?.edits ?? []).map((edits) =>
+    deps.silences.add(editedSilenceOf(store.occurrence(schedule, edits.occurrence), edits), admitted),
+  )
+  const [failure] = await Promise.all([apply(deps, schedule.id, [...writes, store.set(schedule)]), ...added])
+  return (
+    failure ?? scheduleResponse(deps, (await expandedSchedule(deps, schedule.id)) ?? schedule, carried?.outOfBounds)
+  )
 }
 
-/** DELETE /schedule/{id}: deletes the schedule, and expires its silences. */
+/**
+ * DELETE /schedule/{id}: deletes the schedule, and expires its silences. It responds with the deleted version, on which
+ * a request that restores the schedule has to be based.
+ */
 export async function deleteSchedule(context: ChangeContext, id: string): Promise<ApiResponse> {
-  const { deps, rights } = context
+  const { deps, rights, basedOn } = context
+  const { store } = deps.schedules
+  if (Number.isNaN(basedOn)) return badVersion
   const found = await findChangeable(context, id)
   if (!found.ok) return found.response
-  return (await apply(deps, id, deps.schedules.store.delete(found.value, rights?.identity))) ?? emptyResponse
+  const previous = found.value
+  if (previous.isDeleted) return scheduleResponse(deps, previous)
+  if (isNewer(previous, basedOn)) return outdated
+  const { fields, lastUpdate, skips, outOfBounds } = await planDeletion(context, previous)
+  if (store.get(id) !== previous) return deleteSchedule(context, id)
+  const deleted = store.nextVersion({ ...previous, ...fields, savedBy: rights?.identity }, previous, lastUpdate)
+  const writes = [...writeSkips(deps, previous, skips), store.set(deleted)]
+  return (await apply(deps, id, writes)) ?? scheduleResponse(deps, deleted, outOfBounds)
 }
 
 /** POST /schedules/skip: skips one occurrence, or restores it. */
@@ -89,17 +122,47 @@ export async function postSkip(context: ChangeContext, body: WireSkip): Promise<
   const [start, another] = nextStarts(deps, schedule).filter((at) => span && span.first <= at && at <= span.last)
   if (start === undefined) return errorResponse(400, `none of the next occurrences begins at ${startsAt}`)
   if (another !== undefined) return errorResponse(400, `several occurrences begin on ${startsAt}: add the time`)
-  const before = wireOccurrence(deps, schedule, start)
+  const view = viewOf(deps)
+  const before = wireOccurrence(view, schedule, start)
   if (!isSkipped && before.state !== 'skipped' && before.state !== 'expired') return jsonResponse(before)
-  const write = store.setSkip(store.occurrence(schedule, start), { isSkipped, author: rights?.identity?.name })
-  return (await apply(deps, scheduleID, write)) ?? jsonResponse(wireOccurrence(deps, schedule, start))
+  const occurrence = store.occurrence(schedule, start)
+  const current = view.linked.current(occurrence)
+  for (const silence of current)
+    if (!(await mayChange(silence, context)))
+      return errorResponse(403, 'you may only skip occurrences within your bounds, and this one has other matchers now')
+  const write = store.setSkip(occurrence, { isSkipped, author: rights?.identity?.name }, current[0]?.updatedAt.at)
+  return (await apply(deps, scheduleID, [write])) ?? jsonResponse(wireOccurrence(viewOf(deps), schedule, start))
 }
 
+/** A deleted schedule is found only by a request that names a version. */
 async function findChangeable(context: ChangeContext, id: string): Promise<Parsed<Schedule>> {
-  const value = context.deps.schedules.store.get(id)
+  const { store } = context.deps.schedules
+  const value = context.basedOn === undefined ? store.get(id) : store.getEvenIfDeleted(id)
   if (value === undefined) return { ok: false, response: unknownSchedule }
   const admitted = await admitChange(value, context)
   return 'code' in admitted ? { ok: false, response: refusalResponse(admitted) } : { ok: true, value }
+}
+
+/** An older version is no reason to refuse: this instance has just not received the one that the client has seen. */
+function isNewer({ updatedAt }: Schedule, basedOn: Instant | undefined): boolean {
+  return basedOn !== undefined && updatedAt > basedOn
+}
+
+/** Whether a schedule is what a request asks for, as after a first attempt whose response was lost. */
+function hasContent(schedule: Schedule, draft: ScheduleDraft): boolean {
+  const fields = ['matchers', 'recurrence', 'createdBy', 'comment', 'annotations'] as const
+  // The copies have the same prototypes, wherever the values come from.
+  const copy = (content: ScheduleDraft): unknown => JSON.parse(JSON.stringify(fields.map((name) => content[name])))
+  return !schedule.isDeleted && isDeepStrictEqual(copy(schedule), copy(draft))
+}
+
+function writeSkips(
+  deps: ScheduleDeps,
+  schedule: Schedule,
+  skips: ReadonlyMap<Instant, boolean>,
+): readonly RecordWrite[] {
+  const { store } = deps.schedules
+  return [...skips].map(([start, isSkipped]) => store.setSkip(store.occurrence(schedule, start), { isSkipped }))
 }
 
 /** Treats the fields that a schedule shares with its silences like those of a posted silence. */
@@ -112,8 +175,12 @@ async function validateDraft({ deps, rights }: ChangeContext, draft: ScheduleDra
 }
 
 /** Resolves with a response only if the write has failed. */
-async function apply({ schedules }: ScheduleDeps, id: string, write: RecordWrite): Promise<ApiResponse | undefined> {
-  const error = await write
+async function apply(
+  { schedules }: ScheduleDeps,
+  id: string,
+  writes: readonly RecordWrite[],
+): Promise<ApiResponse | undefined> {
+  const error = (await Promise.all(writes)).find((each) => each !== undefined)
   if (error !== undefined)
     return errorResponse(statusOfFailedWrite(error), `the change applies, but is not on disk yet: ${error.message}`)
   await schedules.runner.runFor(id)

@@ -1,15 +1,17 @@
 // The handlers that list schedules and their occurrences.
 
-import type { ApiDeps } from '../../../api/api-deps.ts'
+import type { SilenceStore } from '../../../alerting/silences/silence-store.ts'
 import { type ApiResponse, errorResponse, jsonResponse, type Parsed } from '../../../api/response/api-response.ts'
 import { bodyOfTexts, jsonArray } from '../../../api/response/json-stream.ts'
 import { isoTime } from '../../../api/tocsin/iso-time.ts'
 import type { AdmissionDeps } from '../../../api/v2/silences/silence-admission.ts'
-import { silenceState } from '../../../model/silence.ts'
+import { type Silence, silenceState } from '../../../model/silence.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import { type Duration, day, type Instant, second } from '../../../model/time/instant.ts'
 import { withTimeout } from '../../../platform/event-loop/clock.ts'
-import { silenceIdOf } from '../occurrence.ts'
+import { LinkedSilences } from '../linked-silences.ts'
+import { occurrenceStartOf } from '../occurrence.ts'
+import { editsOf } from '../occurrence-edits.ts'
 import type { Expand, Expansion, Recurrence } from '../recurrence/recurrence.ts'
 import { findMistake } from '../recurrence/recurrence-limits.ts'
 import type { Schedule } from '../schedule.ts'
@@ -19,13 +21,20 @@ import type { WireOccurrence, WireOccurrences, WirePeriod, WireRecurrence, WireS
 import { parseRecurrence } from './posted-schedule.ts'
 
 /** What the handlers of schedules need. */
-export interface ScheduleDeps extends AdmissionDeps, Pick<ApiDeps, 'silences'> {
+export interface ScheduleDeps extends AdmissionDeps {
+  readonly silences: Pick<SilenceStore, 'rows' | 'get' | 'hasExisted' | 'validate' | 'add'>
   readonly schedules: {
     readonly store: ScheduleStore
     readonly runner: ScheduleRunner
     /** Expands the rules of requests. They have their own thread, so that they cannot delay the saved schedules. */
     readonly expand: Expand
   }
+}
+
+/** The dependencies, with indexes of their state at one moment. */
+export interface ScheduleView extends ScheduleDeps {
+  readonly linked: LinkedSilences
+  readonly skippedStarts: ReadonlyMap<string, readonly Instant[]>
 }
 
 const previewLength = 10
@@ -38,14 +47,39 @@ export const unknownSchedule = errorResponse(404, 'schedule not found')
 
 /** GET /schedules. */
 export async function listSchedules(deps: ScheduleDeps): Promise<ApiResponse> {
-  const texts = jsonArray(await expandedSchedules(deps), (schedule) => JSON.stringify(wireSchedule(deps, schedule)))
+  const schedules = await expandedSchedules(deps)
+  const view = viewOf(deps)
+  const texts = jsonArray(schedules, (schedule) => JSON.stringify(wireSchedule(view, schedule)))
   return { status: 200, body: await bodyOfTexts(texts, deps.scheduler.startJob()) }
 }
 
 /** GET /schedule/{id}. */
 export async function getSchedule(deps: ScheduleDeps, id: string): Promise<ApiResponse> {
   const schedule = await expandedSchedule(deps, id)
-  return schedule === undefined ? unknownSchedule : jsonResponse(wireSchedule(deps, schedule))
+  return schedule === undefined ? unknownSchedule : scheduleResponse(deps, schedule)
+}
+
+/**
+ * Describes a version of a schedule.
+ * @param outOfBounds the silences that the request has left alone
+ */
+export function scheduleResponse(
+  deps: ScheduleDeps,
+  schedule: Schedule,
+  outOfBounds: readonly Silence[] = [],
+): ApiResponse {
+  const view = viewOf(deps)
+  const leftAlone = outOfBounds.map(
+    (silence): WireOccurrence => ({
+      ...wireOccurrence(view, schedule, occurrenceStartOf(silence)),
+      state: silenceState(silence, deps.clock.now()),
+      silenceID: silence.id,
+    }),
+  )
+  return jsonResponse({
+    ...wireSchedule(view, schedule),
+    ...(leftAlone.length > 0 && { leftAlone }),
+  } satisfies WireSchedule)
 }
 
 /** GET /schedules/preview: the next occurrences of a recurrence that is not saved. */
@@ -72,12 +106,13 @@ export async function listOccurrences(
     schedule,
     starts: nextStarts(deps, schedule).filter((start) => start < to && start + schedule.recurrence.duration > from),
   }))
+  const view = viewOf(deps)
   // Each schedule gets an equal share of what is left, so a frequent one does not hide the others.
   for (const [index, { schedule, starts }] of lists.sort((a, b) => a.starts.length - b.starts.length).entries()) {
     if (budget.countItem()) await budget.yield()
     const share = Math.floor((maxListed - found.length) / (lists.length - index))
     isComplete &&= starts.length <= share && (deps.schedules.runner.expansionOf(schedule)?.completeUntil ?? from) >= to
-    found.push(...starts.slice(0, share).map((start) => wireOccurrence(deps, schedule, start)))
+    found.push(...starts.slice(0, share).map((start) => wireOccurrence(view, schedule, start)))
   }
   found.sort((a, b) => Number(a.startsAt > b.startsAt) - Number(a.startsAt < b.startsAt))
   return jsonResponse({ occurrences: found, isComplete } satisfies WireOccurrences)
@@ -116,27 +151,49 @@ export function nextStarts({ schedules, clock }: ScheduleDeps, schedule: Schedul
   return schedules.runner.expansionOf(schedule)?.starts.filter((start) => start > earliest) ?? []
 }
 
-/** Describes an occurrence, with the state of its silence. */
-export function wireOccurrence(deps: ScheduleDeps, schedule: Schedule, start: Instant): WireOccurrence {
-  const occurrence = deps.schedules.store.occurrence(schedule, start)
-  const fields = { scheduleID: schedule.id, ...wirePeriod(start, schedule.recurrence.duration) }
-  if (occurrence.skip?.isSkipped) return { ...fields, state: 'skipped' }
-  const id = silenceIdOf(occurrence)
-  const silence = deps.silences.get(id)
-  if (silence === undefined) return { ...fields, state: deps.silences.hasExisted(id) ? 'expired' : 'planned' }
-  return { ...fields, state: silenceState(silence, deps.clock.now()), silenceID: id }
+/** Reads all silences and skips, so a request calls it once and not for each schedule. */
+export function viewOf(deps: ScheduleDeps): ScheduleView {
+  const linked = new LinkedSilences(deps.silences, deps.clock.now())
+  return { ...deps, linked, skippedStarts: deps.schedules.store.skippedStarts() }
 }
 
-function wirePeriod(start: Instant, duration: Duration): WirePeriod {
+/** Describes an occurrence, with the state of its silence. */
+export function wireOccurrence(view: ScheduleView, schedule: Schedule, start: Instant): WireOccurrence {
+  const occurrence = view.schedules.store.occurrence(schedule, start)
+  const fields = { scheduleID: schedule.id, ...wirePeriod(start, schedule.recurrence.duration) }
+  const [current] = view.linked.current(occurrence)
+  if (current === undefined && occurrence.skip?.isSkipped) return { ...fields, state: 'skipped' }
+  const id = current?.id ?? view.linked.firstId(occurrence)
+  if (id === undefined) return { ...fields, state: 'planned' }
+  const silence = view.silences.get(id)
+  if (silence === undefined) return { ...fields, state: 'expired' }
+  return { ...fields, state: silenceState(silence, view.clock.now()), silenceID: id }
+}
+
+/** Describes the time of an occurrence. */
+export function wirePeriod(start: Instant, duration: Duration): WirePeriod {
   return { startsAt: isoTime(start), endsAt: isoTime(start + duration) }
 }
 
-function wireSchedule(deps: ScheduleDeps, schedule: Schedule): WireSchedule {
+function wireSchedule(view: ScheduleView, schedule: Schedule): WireSchedule {
   const { id, matchers, recurrence, createdBy, comment, annotations, updatedAt } = schedule
-  const problem = isWaiting(deps, schedule)
-    ? 'its occurrences are still being computed'
-    : deps.schedules.runner.problemOf(schedule)
-  const starts = nextStarts(deps, schedule).slice(0, previewLength)
+  const { linked, schedules, clock } = view
+  const problem =
+    !schedule.isDeleted && isWaiting(view, schedule)
+      ? 'its occurrences are still being computed'
+      : schedules.runner.problemOf(schedule)
+  const describe = (start: Instant): WireOccurrence => wireOccurrence(view, schedule, start)
+  const starts = nextStarts(view, schedule)
+  const withSkip = new Set(view.skippedStarts.get(id))
+  const skipped = starts
+    .filter((start, index) => index < previewLength || withSkip.has(start))
+    .map(describe)
+    .filter(({ state }) => state === 'skipped' || state === 'expired')
+  const edited = linked
+    .startsOf(schedule)
+    .map((start) => schedules.store.occurrence(schedule, start))
+    .filter((occurrence) => linked.current(occurrence).some((silence) => editsOf(silence, occurrence, clock.now())))
+    .map(({ startsAt }) => describe(startsAt))
   return {
     id,
     matchers: matchers.map(({ type, ...rest }) => ({ ...rest, isRegex: type.endsWith('~'), isEqual: type[0] === '=' })),
@@ -146,7 +203,9 @@ function wireSchedule(deps: ScheduleDeps, schedule: Schedule): WireSchedule {
     comment,
     annotations,
     updatedAt: isoTime(updatedAt),
-    next: starts.map((start) => wireOccurrence(deps, schedule, start)),
+    next: starts.slice(0, previewLength).map(describe),
+    ...(skipped.length > 0 && { skipped }),
+    ...(edited.length > 0 && { edited }),
     ...(problem !== undefined && { problem }),
   }
 }

@@ -6,6 +6,7 @@ import { findSilenceRights, type SilenceRights } from '../../../api/identity/sil
 import { type AdmissionDeps, admissionFor } from '../../../api/v2/silences/silence-admission.ts'
 import type { WebConfigFile } from '../../../api/web/web-config-file.ts'
 import type { Attribution } from '../../../model/events/event.ts'
+import type { Silence } from '../../../model/silence.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
 import { silenceOf } from '../occurrence.ts'
@@ -26,6 +27,11 @@ export async function admitChange(schedule: Schedule, { rights, deps }: Admissio
   if (rights === undefined) return {}
   const previous = silenceOf({ schedule, startsAt: schedule.updatedAt, skip: undefined })
   return admissionFor(rights, deps)({ draft: undefined, previous })
+}
+
+/** Whether a silence is within someone's bounds. */
+export async function mayChange(previous: Silence, { rights, deps }: AdmissionContext): Promise<boolean> {
+  return rights === undefined || !('code' in (await admissionFor(rights, deps)({ draft: undefined, previous })))
 }
 
 /**

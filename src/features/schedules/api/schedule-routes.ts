@@ -3,6 +3,7 @@
 import { invalidRequest, refusal } from '../../../api/api-route.ts'
 import { defineRoute, type TocsinRoute, timeParameter } from '../../../api/tocsin/tocsin-route.ts'
 import * as w from '../../../api/wire.ts'
+import { outdatedStatus, readVersionHeader, versionHeader } from '../../../model/version-header.ts'
 import {
   recurrenceFields,
   WireOccurrence,
@@ -31,6 +32,10 @@ const failures = {
   500: refusal('Writing to disk failed'),
 }
 
+const outdated = {
+  [outdatedStatus]: refusal(`The schedule has changed since the \`updatedAt\` in the header \`${versionHeader}\``),
+}
+
 export function scheduleRoutes(deps: ScheduleDeps): readonly TocsinRoute[] {
   return [
     defineRoute({
@@ -51,10 +56,12 @@ export function scheduleRoutes(deps: ScheduleDeps): readonly TocsinRoute[] {
       responses: {
         200: { description: 'The schedule is on disk', schema: WireSchedule },
         409: refusal('Another request has changed the schedule at the same time'),
+        ...outdated,
         ...refused,
         ...failures,
       },
-      handle: ({ body, caller }) => postSchedule({ deps, rights: caller }, body),
+      handle: ({ body, caller, headers }) =>
+        postSchedule({ deps, rights: caller, basedOn: readVersionHeader(headers[versionHeader]) }, body),
     }),
     defineRoute({
       method: 'GET',
@@ -99,8 +106,17 @@ export function scheduleRoutes(deps: ScheduleDeps): readonly TocsinRoute[] {
       path: '/schedule/:id',
       permission: 'silence',
       summary: 'Delete a schedule, and expire its silences',
-      responses: { 200: { description: 'The deletion is on disk' }, ...failures },
-      handle: ({ params: { id = '' }, caller }) => deleteSchedule({ deps, rights: caller }, id),
+      responses: {
+        200: {
+          description: 'The deletion is on disk. Its `updatedAt` is the version that restores it',
+          schema: WireSchedule,
+        },
+        400: invalidRequest,
+        ...outdated,
+        ...failures,
+      },
+      handle: ({ params: { id = '' }, caller, headers }) =>
+        deleteSchedule({ deps, rights: caller, basedOn: readVersionHeader(headers[versionHeader]) }, id),
     }),
   ]
 }

@@ -1,26 +1,23 @@
-// Reads and changes schedules.
+// Reads schedules, and keeps them current.
 
 import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query'
 import type {
   WireOccurrence,
   WireOccurrences,
   WirePeriod,
-  WirePostableSchedule,
   WireRecurrence,
   WireSchedule,
-  WireSkip,
 } from '../../features/schedules/schema.ts'
 import { type Instant, minute } from '../../model/time/instant.ts'
 import { useServices } from '../services.tsx'
 import { useDebounced } from '../use-debounced.ts'
-import type { ApiClient, RequestOptions } from './client.ts'
+import type { ApiClient } from './client.ts'
 import type { QueryName } from './query-names.ts'
-
-const root = 'api/tocsin/v1/schedules'
+import { previewPath, schedulesPath } from './schedule-writes.ts'
 
 /** All schedules. */
 export function useSchedules() {
-  return useScheduleResource<readonly WireSchedule[]>(root)
+  return useScheduleResource<readonly WireSchedule[]>(schedulesPath)
 }
 
 /** Returns the next occurrence of these schedules that will silence. Undefined if there is none, or it is unknown. */
@@ -28,7 +25,7 @@ export async function fetchNextOccurrence(
   client: ApiClient,
   ids: readonly string[],
 ): Promise<WireOccurrence | undefined> {
-  const schedules = ids.length === 0 ? [] : await client.request<readonly WireSchedule[]>(root).catch(() => [])
+  const schedules = ids.length === 0 ? [] : await client.request<readonly WireSchedule[]>(schedulesPath).catch(() => [])
   return schedules
     .flatMap(({ id, next }) => (ids.includes(id) ? next : []))
     .sort((one, other) => Date.parse(one.startsAt) - Date.parse(other.startsAt))
@@ -38,36 +35,30 @@ export async function fetchNextOccurrence(
 /** The occurrences of all schedules in a period. */
 export function useOccurrences(from: Instant, to: Instant) {
   const period = new URLSearchParams({ from: new Date(from).toISOString(), to: new Date(to).toISOString() })
-  return useScheduleResource<WireOccurrences>(`${root}/occurrences?${period}`)
+  return useScheduleResource<WireOccurrences>(`${schedulesPath}/occurrences?${period}`)
 }
 
 /** The next ten occurrences of a recurrence, which is sent when the user pauses typing. */
-export function usePreview({ exceptions = [], ...texts }: WireRecurrence) {
+export function usePreview(recurrence: WireRecurrence) {
   const { client } = useServices()
-  const parameters = new URLSearchParams([...Object.entries(texts), ...exceptions.map((each) => ['exceptions', each])])
-  const query = useDebounced(String(parameters), 300)
+  const path = useDebounced(previewPath(recurrence), 300)
   return useQuery({
-    queryKey: ['schedule-preview', query],
-    queryFn: ({ signal }) => client.request<readonly WirePeriod[]>(`${root}/preview?${query}`, { signal }),
+    queryKey: ['schedule-preview', path],
+    queryFn: ({ signal }) => client.request<readonly WirePeriod[]>(path, { signal }),
     placeholderData: keepPreviousData,
     gcTime: 0,
   })
 }
 
-/** Returns functions that change schedules. They reject with an ApiError. */
-export function useScheduleChanges() {
+/** Returns a function that runs a change of a schedule, and then reloads what it may have affected. */
+export function useScheduleChange(): <T>(change: (client: ApiClient) => Promise<T>) => Promise<T> {
   const { client } = useServices()
   const queries = useQueryClient()
-  const change = (path: string, options: RequestOptions): Promise<unknown> =>
-    client.request(path, options).finally(() => {
+  return (change) =>
+    change(client).finally(() => {
       for (const name of ['schedules', 'silences', 'groups'] satisfies QueryName[])
         void queries.invalidateQueries({ queryKey: [name] })
     })
-  return {
-    save: (body: WirePostableSchedule) => change(root, { method: 'POST', body }),
-    skip: (body: WireSkip) => change(`${root}/skip`, { method: 'POST', body }),
-    remove: (id: string) => change(`api/tocsin/v1/schedule/${id}`, { method: 'DELETE' }),
-  }
 }
 
 function useScheduleResource<T>(path: string) {

@@ -12,6 +12,7 @@ import { lineText } from '../../silences/line-matchers.ts'
 import { fromWireMatcher } from '../../silences/wire-silence.ts'
 import { type CalendarDay, type CalendarEntry, isCancelled, shownEntries } from './calendar-days.ts'
 import classes from './day-column.module.css'
+import { scheduleName } from './schedule-texts.ts'
 import { SkipButton } from './skip-button.tsx'
 
 interface DayProps {
@@ -66,7 +67,7 @@ function Entry({ entry, day, now, zone }: DayProps & { readonly entry: CalendarE
         </Link>
       )}
       {entry.isFailing && <div className={classes.failure}>{t`The schedule is failing`}</div>}
-      {occurrence && <SkipButton occurrence={occurrence} />}
+      {occurrence && <SkipButton occurrence={occurrence} name={scheduleName(subject)} />}
     </li>
   )
 }

@@ -4,9 +4,11 @@ import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import type { WireSchedule } from '../../../features/schedules/schema.ts'
+import { isOutdated } from '../../api/client.ts'
 import { failureText } from '../../api/failure-text.ts'
-import { useScheduleChanges, useSchedules } from '../../api/schedule-queries.ts'
-import { Button, buttonClass } from '../../components/button/button.tsx'
+import { useScheduleChange, useSchedules } from '../../api/schedule-queries.ts'
+import { deleteSchedule, restoreSchedule } from '../../api/schedule-writes.ts'
+import { buttonClass } from '../../components/button/button.tsx'
 import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { useMaySilence } from '../../identity/use-identity.ts'
@@ -18,7 +20,9 @@ import { ScheduleRule } from '../../silences/schedule-link.tsx'
 import { fromWireMatcher } from '../../silences/wire-silence.ts'
 import { isCancelled } from './calendar-days.ts'
 import classes from './schedule-list.module.css'
+import { leftAloneText, scheduleName } from './schedule-texts.ts'
 import { SkipButton } from './skip-button.tsx'
+import { WriteButton } from './write-button.tsx'
 
 export function ScheduleList() {
   const { data } = useSchedules()
@@ -48,7 +52,7 @@ function ScheduleLine({ schedule }: { readonly schedule: WireSchedule }) {
       </div>
       <div>
         <ScheduleRule schedule={schedule} />
-        <NextOccurrences next={schedule.next} />
+        <NextOccurrences schedule={schedule} />
       </div>
       <div className={classes.actions}>
         <Link className={buttonClass('text')} to="/history" search={{ search: [id] }}>{t`History`}</Link>
@@ -67,7 +71,8 @@ function ScheduleLine({ schedule }: { readonly schedule: WireSchedule }) {
   )
 }
 
-function NextOccurrences({ next }: Pick<WireSchedule, 'next'>) {
+function NextOccurrences({ schedule }: { readonly schedule: WireSchedule }) {
+  const { next } = schedule
   const { clock, settings } = useServices()
   const zone = useObservable(settings.timeZone)
   const [isOpen, setOpen] = useState(false)
@@ -81,7 +86,8 @@ function NextOccurrences({ next }: Pick<WireSchedule, 'next'>) {
         <ol className="figures">
           {next.map((occurrence) => (
             <li key={occurrence.startsAt}>
-              {periodText(occurrence, clock.now(), zone)} <SkipButton occurrence={occurrence} />
+              {periodText(occurrence, clock.now(), zone)}{' '}
+              <SkipButton occurrence={occurrence} name={scheduleName(schedule)} />
             </li>
           ))}
         </ol>
@@ -90,15 +96,29 @@ function NextOccurrences({ next }: Pick<WireSchedule, 'next'>) {
   )
 }
 
-function DeleteButton({ schedule: { id, ...fields } }: { readonly schedule: WireSchedule }) {
-  const { toasts } = useServices()
-  const { remove, save } = useScheduleChanges()
-  const fail = (error: unknown): void => toasts.failed(failureText(error))
-  const undo = (): void => {
-    // The skips belong to the deleted schedule, so they become exceptions of the new one.
-    const exceptions = [...(fields.exceptions ?? []), ...fields.next.filter(isCancelled).map((each) => each.startsAt)]
-    void save({ ...fields, exceptions }).then(() => toasts.done(t`Undone`), fail)
-  }
-  const done = (): void => toasts.done(t`Schedule deleted, and its silences expired`, { label: t`Undo`, run: undo })
-  return <Button variant="text" onClick={() => void remove(id).then(done, fail)}>{t`Delete`}</Button>
+function DeleteButton({ schedule }: { readonly schedule: WireSchedule }) {
+  const services = useServices()
+  const { toasts } = services
+  const write = useScheduleChange()
+  const name = scheduleName(schedule)
+  const undo = (deleted: WireSchedule): void =>
+    void write((client) => restoreSchedule(client, deleted)).then(
+      () => toasts.done(t`Schedule restored: ${name}`),
+      (error) => toasts.failed(t`Schedule not restored: ${name}. ${reasonText(error)}`),
+    )
+  const remove = (): Promise<void> =>
+    write((client) => deleteSchedule(client, schedule)).then(
+      (deleted) => {
+        const text = deleted.leftAlone
+          ? t`Schedule deleted: ${name}`
+          : t`Schedule deleted, and its silences expired: ${name}`
+        toasts.done(text + leftAloneText(deleted, services), { label: t`Undo`, run: () => undo(deleted) })
+      },
+      (error) => toasts.failed(t`Schedule not deleted: ${name}. ${reasonText(error)}`),
+    )
+  return <WriteButton onWrite={remove}>{t`Delete`}</WriteButton>
+}
+
+function reasonText(error: unknown): string {
+  return isOutdated(error) ? t`Someone has changed it meanwhile.` : failureText(error)
 }

@@ -3,33 +3,35 @@
 import { t } from '@lingui/core/macro'
 import type { WireOccurrence } from '../../../features/schedules/schema.ts'
 import { failureText } from '../../api/failure-text.ts'
-import { useScheduleChanges } from '../../api/schedule-queries.ts'
-import { Button } from '../../components/button/button.tsx'
+import { useScheduleChange } from '../../api/schedule-queries.ts'
+import { skipOccurrence } from '../../api/schedule-writes.ts'
 import { useMaySilence } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { periodText } from '../../silences/period-text.ts'
 import { isCancelled } from './calendar-days.ts'
+import { WriteButton } from './write-button.tsx'
 
-export function SkipButton({ occurrence }: { readonly occurrence: WireOccurrence }) {
+/** @param name what the messages call the schedule */
+export function SkipButton({ occurrence, name }: { readonly occurrence: WireOccurrence; readonly name: string }) {
   const { clock, toasts, settings } = useServices()
-  const { skip } = useScheduleChanges()
+  const write = useScheduleChange()
   const maySilence = useMaySilence()
   const period = periodText(occurrence, clock.now(), useObservable(settings.timeZone))
   const { scheduleID, startsAt, state } = occurrence
   const isOff = isCancelled(occurrence)
-  const toggle = (): void =>
-    void skip({ scheduleID, startsAt, isSkipped: !isOff }).then(
-      () => toasts.done(isOff ? t`Restored ${period}` : t`Skipped ${period}`),
-      (error) => toasts.failed(failureText(error)),
+  const toggle = (): Promise<void> =>
+    write((client) => skipOccurrence(client, { scheduleID, startsAt, isSkipped: !isOff })).then(
+      () => toasts.done(isOff ? t`Restored ${period}: ${name}` : t`Skipped ${period}: ${name}`),
+      (error) => toasts.failed(`${name} · ${period}: ${failureText(error)}`),
     )
   return (
     <span>
       {isOff && <span className="quiet">{state === 'skipped' ? t`skipped` : t`expired`} </span>}
       {maySilence && (
-        <Button variant="text" title={period} onClick={toggle}>
+        <WriteButton title={period} onWrite={toggle}>
           {isOff ? t`Restore` : t`Skip this one`}
-        </Button>
+        </WriteButton>
       )}
     </span>
   )

@@ -2,30 +2,10 @@
 
 import { t } from '@lingui/core/macro'
 import { useState } from 'react'
-import type { WireRecurrence } from '../../../features/schedules/schema.ts'
 import { TextField } from '../../components/field/text-field.tsx'
-import { choiceOf, type RuleChoice, ruleOf } from '../../silences/rule-choice.ts'
 import { RuleField } from './rule-field.tsx'
+import type { RecurrenceDraft, TextName } from './schedule-fields.ts'
 import classes from './schedule-form.module.css'
-
-type TextName = 'duration' | 'timeZone' | 'start' | 'until' | 'exceptions'
-
-/** The content of the fields. */
-export type RecurrenceDraft = Readonly<Record<TextName, string>> & RuleChoice
-
-/** Returns the content of the fields for a recurrence. */
-export function recurrenceDraftOf(recurrence: WireRecurrence): RecurrenceDraft {
-  const { duration, timeZone = 'UTC', start = '', until = '', exceptions = [] } = recurrence
-  return { ...choiceOf(recurrence), duration, timeZone, start, until, exceptions: exceptions.join(', ') }
-}
-
-/** Returns undefined while the rule is incomplete. The server checks the rest. */
-export function recurrenceOf(draft: RecurrenceDraft): WireRecurrence | undefined {
-  const { duration, timeZone, start, until } = draft
-  const exceptions = draft.exceptions.split(/\s*[,，]\s*|\s+(?=\d{4}-|$)/).filter((text) => text !== '')
-  const rule = ruleOf(draft)
-  return rule && { ...rule, duration, timeZone, start, until, exceptions }
-}
 
 interface RecurrenceFieldsProps {
   readonly draft: RecurrenceDraft

@@ -27,6 +27,9 @@ export function RepeatLink({ draftState }: { readonly draftState: DraftState }) 
         createdBy: [draft.creator],
         ...(start && { cron: [weeklyRuleAt(start)], start: start.split('T', 1) }),
         ...(hasLength && { duration: [formatDuration(length)] }),
+        annotation: draft.annotations
+          .filter(({ name }) => name.trim() !== '')
+          .map(({ name, text }) => `${name}=${text}`),
         timeZone: [draft.inputZone],
         draft: [name],
       }}

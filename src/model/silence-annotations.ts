@@ -22,7 +22,8 @@ export const silenceAnnotations = {
 
 /**
  * Returns the id of the schedule that has created a silence. A client can copy the annotation, but cannot choose the id
- * of its silence: that is a UUID of version 4, and those of schedules have version 8.
+ * of its silence: that is a UUID of version 4, and those of schedules have version 8. So has a silence that
+ * replaces one of a schedule.
  */
 export function scheduleOf({ id, annotations }: Pick<Silence, 'id' | 'annotations'>): string | undefined {
   return (id[14] === '8' && annotations.get(silenceAnnotations.schedule)) || undefined
@@ -36,6 +37,16 @@ export function withScheduleOf(previous: Silence, annotations: LabelSet): LabelS
   if (scheduleOf(previous) === undefined) return annotations
   const link = previous.annotations.only([silenceAnnotations.schedule, silenceAnnotations.occurrence])
   return LabelSet.fromRecord({ ...annotations.toJSON(), ...link.toJSON() })
+}
+
+/** Whether two silences are linked to the same occurrence of the same schedule. */
+export function haveSameOccurrence(one: Silence, other: Silence): boolean {
+  const { occurrence } = silenceAnnotations
+  return (
+    scheduleOf(one) !== undefined &&
+    scheduleOf(one) === scheduleOf(other) &&
+    one.annotations.get(occurrence) === other.annotations.get(occurrence)
+  )
 }
 
 /** Returns the annotations that belong to Tocsin, including those of a later version at another instance. */

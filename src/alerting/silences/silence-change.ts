@@ -16,12 +16,20 @@ export interface SilenceChange {
 /** The reason why the store refused a change. The message is Alertmanager's, if Alertmanager has one for this case. */
 export interface SilenceRefusal {
   readonly ok: false
-  readonly code: 'not found' | 'invalid' | 'forbidden' | 'storage' | 'stalled'
+  readonly code: 'not found' | 'invalid' | 'forbidden' | 'outdated' | 'storage' | 'stalled'
   readonly message: string
 }
 
 /** The id of the saved silence, or why it was not saved. */
 export type SetResult = { readonly ok: true; readonly id: string } | SilenceRefusal
+
+/** The silence as a write has left it. */
+export interface Written {
+  readonly ok: true
+  readonly silence: Silence
+  /** False if the silence already was as requested, so that nothing was written. */
+  readonly isChanged: boolean
+}
 
 /** When and by whom a change is made. */
 export interface WriteContext {

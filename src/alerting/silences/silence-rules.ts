@@ -39,6 +39,8 @@ export interface SilenceInput {
    * know of.
    */
   readonly omitsAnnotations?: boolean
+  /** The `updatedAt` of the version that the client has seen. Without it, an edit overwrites any version. */
+  readonly basedOn?: Instant | undefined
 }
 
 /** A validated silence that has not been created yet, so it has no id. */
@@ -107,8 +109,7 @@ export function validateSilence(
  * canUpdate.
  */
 export function canUpdate(silence: Silence, draft: SilenceDraft, now: Instant): boolean {
-  if (silence.matchers.length !== draft.matchers.length) return false
-  if (!silence.matchers.every((matcher, index) => matcher.equals(draft.matchers[index] as Matcher))) return false
+  if (!hasMatchersOf(silence, draft)) return false
   const state = silenceState(silence, now)
   switch (state) {
     case 'active':
@@ -120,6 +121,14 @@ export function canUpdate(silence: Silence, draft: SilenceDraft, now: Instant): 
     default:
       return state satisfies never
   }
+}
+
+/** Whether a silence has the matchers of a draft, in the same order. */
+export function hasMatchersOf({ matchers }: Silence, draft: SilenceDraft): boolean {
+  return (
+    matchers.length === draft.matchers.length &&
+    matchers.every((matcher, index) => matcher.equals(draft.matchers[index] as Matcher))
+  )
 }
 
 /** Creates a silence from a draft. If the draft starts in the past, the silence starts now. */
@@ -156,7 +165,7 @@ export function expireSilence(silence: Silence, now: Instant): Silence | undefin
  * is therefore always later than the previous `updatedAt`, even if that comes from an instance whose clock is ahead.
  */
 export function updateTime(previous: Silence, now: Instant): Timestamp {
-  return timestampOf(now > previous.updatedAt.at ? now : Math.floor(previous.updatedAt.at) + 1)
+  return timestampOf(Math.max(now, Math.floor(previous.updatedAt.at) + 1))
 }
 
 function refuse(reason: string): Refused {

@@ -9,7 +9,7 @@ import { Matcher } from '../../model/matchers/matcher.ts'
 import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
 import { isLargeRegexp } from '../../model/matchers/regexp.ts'
 import { type Silence, type SilenceState, silenceState } from '../../model/silence.ts'
-import { optionsOf, withScheduleOf } from '../../model/silence-annotations.ts'
+import { haveSameOccurrence, optionsOf, scheduleOf, withScheduleOf } from '../../model/silence-annotations.ts'
 import type { Duration, Instant, Timestamp } from '../../model/time/instant.ts'
 import { isLater, timestampOf } from '../../model/time/timestamp.ts'
 import { ChangeQueue } from '../../platform/event-loop/change-queue.ts'
@@ -19,7 +19,7 @@ import type { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
 import type { Storage, Table } from '../../platform/storage/storage.ts'
 import { StorageError } from '../../platform/storage/storage-error.ts'
 import { computeSlowMatches } from './compute-slow-matches.ts'
-import type { Admission, SetResult, SilenceRefusal, WriteContext } from './silence-change.ts'
+import type { Admission, SetResult, SilenceRefusal, WriteContext, Written } from './silence-change.ts'
 import { SilenceIndex } from './silence-index.ts'
 import { checkCount, checkSize, type SilenceLimits } from './silence-limits.ts'
 import { decodeSilence, encodeSilence, type SilenceRow, silenceRow, withLatestExpiry } from './silence-row.ts'
@@ -37,6 +37,7 @@ import {
   validateSilence,
 } from './silence-rules.ts'
 import { SilenceTombstones } from './silence-tombstones.ts'
+import { hasContentOf, isNewerThan } from './silence-versions.ts'
 import { sortSilences } from './sort-silences.ts'
 
 export interface SilenceStoreOptions {
@@ -60,6 +61,11 @@ export interface SilenceStoreOptions {
 }
 
 const notFound: SilenceRefusal = { ok: false, code: 'not found', message: 'silence not found' }
+const outdated: SilenceRefusal = {
+  ok: false,
+  code: 'outdated',
+  message: 'the silence has changed since the version that this request is based on: read it again',
+}
 
 export class SilenceStore {
   readonly #options: SilenceStoreOptions
@@ -178,7 +184,12 @@ export class SilenceStore {
    * would alter what was silenced in the past, the old silence expires, and a new silence with another id replaces it.
    * Follows Alertmanager's silence/silence.go (Set).
    */
-  set(input: SilenceInput, admit?: Admission): Promise<SetResult> {
+  async set(input: SilenceInput, admit?: Admission): Promise<SetResult> {
+    return toSetResult(await this.write(input, admit))
+  }
+
+  /** Like `set`, but resolves with the version that this write has stored. */
+  write(input: SilenceInput, admit?: Admission): Promise<Written | SilenceRefusal> {
     const id = input.id ?? ''
     return id === '' ? this.#set(input, admit) : this.#pendingChanges.run(id, () => this.#set(input, admit))
   }
@@ -192,7 +203,7 @@ export class SilenceStore {
   add(silence: Silence, by: Attribution): Promise<SetResult> {
     const { id } = silence
     return this.#pendingChanges.run<SetResult>(id, async () =>
-      this.hasExisted(id) ? { ok: true, id } : this.#create(silence, undefined, { now: this.#options.clock.now(), by }),
+      this.hasExisted(id) ? { ok: true, id } : toSetResult(await this.#create(silence, undefined, { now: this.#options.clock.now(), by })),
     )
   }
 
@@ -200,18 +211,28 @@ export class SilenceStore {
    * Expires a silence now. A silence that has already expired does not change. Follows Alertmanager's
    * silence/silence.go (Expire).
    */
-  expire(id: string, admit?: Admission): Promise<'ok' | SilenceRefusal> {
-    return this.#pendingChanges.run(id, async () => {
+  async expire(id: string, admit?: Admission): Promise<'ok' | SilenceRefusal> {
+    const result = await this.expireVersion(id, { admit })
+    return result.ok ? 'ok' : result
+  }
+
+  /** Like `expire`, but refuses a silence that is newer than `basedOn`, and resolves with the stored version. */
+  expireVersion(
+    id: string,
+    { admit, basedOn }: { readonly admit: Admission | undefined; readonly basedOn?: Instant | undefined },
+  ): Promise<Written | SilenceRefusal> {
+    return this.#pendingChanges.run<Written | SilenceRefusal>(id, async () => {
       const silence = this.get(id)
       if (silence === undefined) return notFound
       const admitted = admit === undefined ? {} : await admit({ draft: undefined, previous: silence })
       if ('code' in admitted) return admitted
       const expired = expireSilence(silence, this.#options.clock.now())
-      if (expired === undefined) return 'ok'
+      if (expired === undefined) return { ok: true, silence, isChanged: false }
+      if (isNewerThan(silence, basedOn)) return outdated
       const refusal = await this.#persist([expired])
       if (refusal !== undefined) return refusal
       this.#options.bus.emit({ type: 'silence expired', silence: expired, ...admitted })
-      return 'ok'
+      return { ok: true, silence: expired, isChanged: true }
     })
   }
 
@@ -320,7 +341,7 @@ export class SilenceStore {
     return removed.length
   }
 
-  async #set(input: SilenceInput, admit: Admission | undefined): Promise<SetResult> {
+  async #set(input: SilenceInput, admit: Admission | undefined): Promise<Written | SilenceRefusal> {
     const matchers = await this.#validateMatchers(input.matchers)
     const now = this.#options.clock.now()
     const valid = validateSilence(input, matchers, now)
@@ -331,8 +352,33 @@ export class SilenceStore {
     const draft = input.omitsAnnotations && previous ? { ...valid, annotations: optionsOf(previous) } : valid
     const by = admit === undefined ? {} : await admit({ draft, previous })
     if ('code' in by) return by
-    if (previous !== undefined && canUpdate(previous, draft, now)) return this.#update(previous, draft, { now, by })
-    return this.#create(createSilence(draft, { id: randomUUID(), now }), previous, { now, by })
+    if (previous === undefined)
+      return this.#create(createSilence(draft, { id: randomUUID(), now }), undefined, { now, by })
+    if (isNewerThan(previous, input.basedOn)) return this.#findRepeated(previous, draft, now) ?? outdated
+    if (canUpdate(previous, draft, now)) return this.#update(previous, draft, { now, by })
+    const silence = createSilence(draft, { id: randomUUID(), now })
+    // A silence that has run to its end leaves nothing of its occurrence to continue.
+    const hasRunOut = silenceState(previous, now) === 'expired' && previous.updatedAt.at < previous.endsAt.at
+    if (scheduleOf(previous) === undefined || hasRunOut) return this.#create(silence, previous, { now, by })
+    const hasSuccessor =
+      silenceState(previous, now) === 'expired' && this.#findLive(now, (other) => haveSameOccurrence(previous, other))
+    if (!hasSuccessor) return this.#create(linkedTo(previous, silence), previous, { now, by })
+    return input.basedOn === undefined ? this.#create(silence, previous, { now, by }) : outdated
+  }
+
+  /** Recognizes a request that has been carried out before. If it has replaced the silence, the result has another id. */
+  #findRepeated(previous: Silence, draft: SilenceDraft, now: Instant): Written | undefined {
+    const isReplaced = silenceState(previous, now) === 'expired'
+    const silence = this.#findLive(
+      now,
+      (each) =>
+        (isReplaced ? each.updatedAt.at >= previous.endsAt.at : each === previous) && hasContentOf(each, draft, now),
+    )
+    return silence && { ok: true, silence, isChanged: false }
+  }
+
+  #findLive(now: Instant, isWanted: (silence: Silence) => boolean): Silence | undefined {
+    return this.#silences().find((silence) => silence.endsAt.at > now && isWanted(silence))
   }
 
   async #validateMatchers(matchers: readonly MatcherInput[]): Promise<readonly Matcher[] | Refused> {
@@ -344,7 +390,7 @@ export class SilenceStore {
     return refused ?? inputs.map(({ type, name, value }) => Matcher.lazy(type, name, value))
   }
 
-  async #update(previous: Silence, draft: SilenceDraft, { now, by }: WriteContext): Promise<SetResult> {
+  async #update(previous: Silence, draft: SilenceDraft, { now, by }: WriteContext): Promise<Written | SilenceRefusal> {
     const { id } = previous
     const updatedAt = updateTime(previous, now)
     const silence: Silence = {
@@ -357,10 +403,10 @@ export class SilenceStore {
     const refusal = checkSize(silence, this.#options) ?? (await this.#persist([silence]))
     if (refusal !== undefined) return refusal
     this.#options.bus.emit({ type: 'silence set', silence, previous, ...by })
-    return { ok: true, id }
+    return { ok: true, silence, isChanged: true }
   }
 
-  async #create(silence: Silence, replaced: Silence | undefined, { now, by }: WriteContext): Promise<SetResult> {
+  async #create(silence: Silence, replaced: Silence | undefined, { now, by }: WriteContext): Promise<Written | SilenceRefusal> {
     const { limits, bus } = this.#options
     const count = this.#rows.size + this.#pendingCreations
     const excess = checkCount(count, limits) ?? checkSize(silence, this.#options)
@@ -373,7 +419,7 @@ export class SilenceStore {
     if (refusal !== undefined) return refusal
     if (expired !== undefined) bus.emit({ type: 'silence expired', silence: expired, ...by })
     bus.emit({ type: 'silence set', silence, previous: undefined, ...(expired && replaced && { replaced }), ...by })
-    return { ok: true, id: silence.id }
+    return { ok: true, silence, isChanged: true }
   }
 
   /** Writes either all of the silences or none. Makes them visible after the write. */
@@ -421,6 +467,16 @@ export class SilenceStore {
     }
     return [...toWrite.values()]
   }
+}
+
+/** Gives a new silence the link of the one that it replaces. See `scheduleOf` for the version digit of the id. */
+function linkedTo(previous: Silence, silence: Silence): Silence {
+  const id = `${silence.id.slice(0, 14)}8${silence.id.slice(15)}`
+  return { ...silence, id, annotations: withScheduleOf(previous, silence.annotations) }
+}
+
+function toSetResult(result: Written | SilenceRefusal): SetResult {
+  return result.ok ? { ok: true, id: result.silence.id } : result
 }
 
 /**

@@ -4,11 +4,12 @@
 
 import type { IncomingHttpHeaders } from 'node:http'
 import { Regexp } from '../../model/matchers/regexp.ts'
+import { versionHeader } from '../../model/version-header.ts'
 
 type Headers = Readonly<Record<string, string>>
 
 const allowedMethods: ReadonlySet<string> = new Set(['GET', 'HEAD', 'POST'])
-const allowedHeaders: ReadonlySet<string> = new Set(['accept', 'content-type', 'x-requested-with'])
+const allowedHeaders: ReadonlySet<string> = new Set(['accept', 'content-type', 'x-requested-with', versionHeader])
 
 export class CrossOriginPolicy {
   readonly #allowedOrigins: Regexp | undefined

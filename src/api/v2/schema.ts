@@ -94,6 +94,13 @@ export const WireSilence = w.component('Silence', undefined, {
 })
 export type WireSilence = w.Json<typeof WireSilence>
 
+export const WireWrittenSilence = w.component('WrittenSilence', 'The response to a change of a silence.', {
+  silenceID: v.pipe(w.text, v.metadata({ format: 'uuid' })),
+  silence: w.optional(WireSilence, 'The stored version. Only if the request has the header X-Tocsin-Based-On.'),
+  isChanged: w.optional(w.boolean, 'False if the silence already was as requested. Also only with that header.'),
+})
+export type WireWrittenSilence = w.Json<typeof WireWrittenSilence>
+
 export const WirePeer = w.component('Peer', undefined, { address: w.text, name: w.text })
 export type WirePeer = w.Json<typeof WirePeer>
 

@@ -3,6 +3,7 @@
 
 import type { FastifyPluginCallback, RouteHandlerMethod } from 'fastify'
 import { authorHeader, readAuthorHeader } from '../../model/author-header.ts'
+import { readVersionHeader, versionHeader } from '../../model/version-header.ts'
 import { RequestAborted } from '../../platform/event-loop/time-budget.ts'
 import type { ApiDeps } from '../api-deps.ts'
 import { v2Root } from '../api-route.ts'
@@ -45,6 +46,7 @@ function toFastifyHandler(handle: V2Route['handle'], bodies: BodyReader): RouteH
         body,
         caller: request.caller,
         claimedAuthor: readAuthorHeader(request.headers[authorHeader]),
+        basedOn: readVersionHeader(request.headers[versionHeader]),
         isAborted: () => isAborted(reply),
       })
     try {

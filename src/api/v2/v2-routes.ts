@@ -21,6 +21,7 @@ import {
   WireReceiver,
   WireSilence,
   WireStatus,
+  WireWrittenSilence,
 } from './schema.ts'
 import { deleteSilence, getSilence, listSilences, postSilence } from './silences/silence-handlers.ts'
 import { getStatus } from './status.ts'
@@ -35,6 +36,7 @@ const missingField = problem('A required field is missing or invalid')
 const notUuid = problem('The id is not a UUID')
 const storageFailure = refusal('Writing to disk failed')
 const unknownSilence = { description: 'There is no such silence' }
+const outdated = refusal('The silence has changed since the `updatedAt` in the header X-Tocsin-Based-On')
 const messageOrProblem = v.union([w.text, WireProblem])
 
 /** The response header `Allow` lists the methods of a path in this order. */
@@ -105,8 +107,10 @@ export function v2Routes(context: ApiContext): readonly V2Route[] {
       permission: 'silence',
       summary: 'Expire a silence',
       responses: {
-        200: { description: 'Expired, also on disk' },
+        200: { description: 'Expired, also on disk. With the header X-Tocsin-Based-On, the body is a WrittenSilence' },
+        400: refusal('The header X-Tocsin-Based-On is not a time'),
         404: unknownSilence,
+        412: outdated,
         422: notUuid,
         500: storageFailure,
       },
@@ -135,10 +139,11 @@ export function v2Routes(context: ApiContext): readonly V2Route[] {
       responses: {
         200: {
           description: 'The silence is on disk. Its id is new when an update had to replace the silence',
-          schema: w.object({ silenceID: v.pipe(w.text, v.metadata({ format: 'uuid' })) }),
+          schema: WireWrittenSilence,
         },
         400: { description: 'The silence is invalid, or the body is not JSON', schema: messageOrProblem },
         404: refusal(unknownSilence.description),
+        412: outdated,
         422: missingField,
         500: storageFailure,
       },

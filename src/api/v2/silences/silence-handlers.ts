@@ -1,9 +1,10 @@
 // The handlers of /api/v2/silences and /api/v2/silence/{silenceID}.
 
-import type { Admission, SilenceRefusal } from '../../../alerting/silences/silence-change.ts'
+import type { Admission, SilenceRefusal, Written } from '../../../alerting/silences/silence-change.ts'
 import { goQuote } from '../../../formats/go/text/quote.ts'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { type Silence, type SilenceState, silenceState } from '../../../model/silence.ts'
+import { outdatedStatus, versionHeader } from '../../../model/version-header.ts'
 import type { ApiDeps } from '../../api-deps.ts'
 import {
   type ApiResponse,
@@ -54,11 +55,12 @@ export function getSilence(deps: ApiDeps, { silenceID }: ApiRequest): ApiRespons
 
 /** DELETE /silence/{silenceID}: expires the silence. Also succeeds when the silence has already expired. */
 export async function deleteSilence(deps: ApiDeps, request: ApiRequest): Promise<ApiResponse> {
-  const { silenceID } = request
+  const { silenceID, basedOn } = request
   if (!isUuid(silenceID)) return notUuid(silenceID)
-  const result = await deps.silences.expire(silenceID, admissionOf(request, deps))
+  if (Number.isNaN(basedOn)) return invalidVersion
+  const result = await deps.silences.expireVersion(silenceID, { admit: admissionOf(request, deps), basedOn })
   await deps.silenceChangeWritten?.()
-  if (result === 'ok') return emptyResponse
+  if (result.ok) return basedOn === undefined ? emptyResponse : writtenResponse(result, deps)
   return result.code === 'not found' ? { status: 404 } : refusalResponse(result)
 }
 
@@ -71,12 +73,24 @@ export async function postSilence(deps: ApiDeps, runner: StepRunner, request: Ap
   if (!body.ok) return body.response
   const silence = parsePostedSilence(body.value)
   if (!silence.ok) return silence.response
-  const { caller } = request
+  const { caller, basedOn } = request
+  if (Number.isNaN(basedOn)) return invalidVersion
   const input = caller === undefined ? silence.value : attributeTo(caller, silence.value)
-  const result = await deps.silences.set(input, admissionOf(request, deps))
+  const result = await deps.silences.write({ ...input, basedOn }, admissionOf(request, deps))
   await deps.silenceChangeWritten?.()
-  if (result.ok) return jsonResponse({ silenceID: result.id })
-  return refusalResponse(result)
+  if (!result.ok) return refusalResponse(result)
+  return basedOn === undefined ? jsonResponse({ silenceID: result.silence.id }) : writtenResponse(result, deps)
+}
+
+const invalidVersion = errorResponse(
+  400,
+  `the header ${versionHeader} must be the updatedAt of the silence, such as 2026-01-31T12:00:00.000Z`,
+)
+
+/** A client that names versions needs the one it has written. A later GET could already return someone else's. */
+function writtenResponse({ silence, isChanged }: Written, { clock }: ApiDeps): ApiResponse {
+  const json = silenceJson(silence, silenceState(silence, clock.now()))
+  return jsonResponse({ silenceID: silence.id, silence: JSON.parse(json), isChanged })
 }
 
 /** A server that identifies its clients ignores the name that a client claims. */
@@ -92,12 +106,14 @@ export function refusalResponse({ code, message }: SilenceRefusal): ApiResponse 
   return errorResponse(statusOf(code), message)
 }
 
-function statusOf(code: SilenceRefusal['code']): 400 | 403 | 404 | 500 | 503 {
+function statusOf(code: SilenceRefusal['code']): 400 | 403 | 404 | 412 | 500 | 503 {
   switch (code) {
     case 'forbidden':
       return 403
     case 'not found':
       return 404
+    case 'outdated':
+      return outdatedStatus
     case 'invalid':
       return 400
     case 'storage':

@@ -9,6 +9,7 @@ import { ApiClient } from './api/client.ts'
 import { Connection } from './api/connection.ts'
 import { currentCsrfToken } from './api/identity-query.ts'
 import { LiveUpdates } from './api/live-updates.ts'
+import { OwnWrites } from './api/own-writes.ts'
 import { Shortcuts } from './components/shortcuts/shortcuts.ts'
 import { Ticker } from './components/time/ticker.ts'
 import { Toasts } from './components/toasts/toasts.ts'
@@ -22,6 +23,7 @@ export interface Services {
   readonly client: ApiClient
   readonly connection: Connection
   readonly live: LiveUpdates
+  readonly ownWrites: OwnWrites
   readonly queries: QueryClient
   readonly settings: Settings
   readonly toasts: Toasts
@@ -81,6 +83,7 @@ export function createServices(root: URL): Services {
     connection,
     queries,
     live: new LiveUpdates({ clock, client, connection, queries }),
+    ownWrites: new OwnWrites(),
     settings: new Settings(),
     toasts: new Toasts(),
     shortcuts: new Shortcuts(),

@@ -180,6 +180,31 @@ describe('a new silence', () => {
     })
   })
 
+  test('after a start in the past, the toast has the length that was stored', async () => {
+    await using opened = await fixture.open('/silences/new?filter={alertname="Disk"}', { timezoneId: 'UTC' })
+    const { page } = opened
+    await fillCreatorAndComment(page)
+    await page.getByText('4 h', { exact: true }).click()
+    await page.getByText('Later', { exact: true }).click()
+    await page.getByLabel('Start time').fill(new Date(Date.now() - 1.5 * hour).toISOString().slice(0, 16))
+    await button(page).click()
+    await page.getByText(/^Silenced 6 alerts for 2 h (29|30) m: Disk$/).waitFor()
+  })
+
+  test('Repeat… keeps the annotations and options', async () => {
+    await using opened = await fixture.open('/silences/new?filter={alertname="Disk"}')
+    const { page } = opened
+    await page.getByText('Expiry and reminders').click()
+    await page.getByLabel('Expire when no alert has matched for').selectOption('15m')
+    await page.getByRole('button', { name: 'Add annotation' }).click()
+    await page.getByLabel('Annotation 1: name').fill('ticket')
+    await page.getByLabel('Annotation 1: value').fill('a=b&c %20')
+    await page.getByRole('link', { name: 'Repeat…' }).click()
+    await page.getByRole('heading', { name: 'New schedule' }).waitFor()
+    expect(await page.getByLabel('Annotation 1: value').inputValue()).toBe('a=b&c %20')
+    expect(await page.getByLabel('Expire when no alert has matched for').inputValue()).toBe('15m')
+  })
+
   test('Enter in the matcher input does not submit the form', async () => {
     await using opened = await fixture.open('/silences/new?filter={alertname="Disk"}')
     const { page } = opened
@@ -253,21 +278,24 @@ describe('an existing silence', () => {
     expect((await read(id)).status.state).toBe('expired')
   })
 
-  test('reports a change by someone else, and keeps the input', async () => {
+  test('on a phone, a double click shows a colleague’s change beside the button, and saving keeps it', async () => {
     const id = await post({})
-    await using opened = await fixture.open(`/silences/${id}/edit`)
+    await using opened = await fixture.open(`/silences/${id}/edit`, { viewport: { width: 375, height: 667 } })
     const { page } = opened
     await page.getByLabel('Comment').fill('mine')
-    const { status, updatedAt, ...content } = await read(id)
-    await post({ ...content, comment: 'theirs', endsAt: new Date(Date.now() + 5 * hour).toISOString() })
-    await page.getByText('This silence was changed by someone else').waitFor()
-    expect(await page.getByLabel('Comment').inputValue()).toBe('mine')
-    await page.getByRole('button', { name: 'Load the latest version' }).click()
-    expect(await page.getByLabel('Comment').inputValue()).toBe('theirs')
-    await page.getByLabel('Comment').fill('mine after all')
+    const endsAt = new Date(Date.now() + 5 * hour).toISOString()
+    await post({ ...(await read(id)), endsAt })
+    await button(page).click()
+    const note = page.locator('[data-submit-bar]').getByText(/^This silence was changed meanwhile. End: /)
+    await note.waitFor()
+    const box = await note.boundingBox()
+    expect(box && box.y >= 0 && box.y + box.height <= 667).toBe(true)
+    await button(page).dispatchEvent('click', { detail: 2 })
+    expect(await note.isVisible()).toBe(true)
+    expect((await read(id)).comment).toBe('disks')
     await button(page).click()
     await page.getByText(/^Silence updated/).waitFor()
-    expect(await all()).toMatchObject([{ id, comment: 'mine after all' }])
+    expect(await all()).toMatchObject([{ id, comment: 'mine', endsAt }])
   })
 
   test('never overwrites a change that the person has not seen', async () => {
@@ -275,25 +303,29 @@ describe('an existing silence', () => {
     await using opened = await fixture.open(`/silences/${id}/edit`)
     const { page } = opened
     await page.getByLabel('Comment').fill('mine')
-    const { status, updatedAt, ...content } = await read(id)
-    let isHeld = true
-    await page.route(`**/api/v2/silence/${id}`, async (route) => {
-      // Delays polling, so the page notices the change only when it saves.
-      if (isHeld) await new Promise((resolve) => setTimeout(resolve, 50))
-      await route.continue()
-    })
-    await post({ ...content, comment: 'theirs' })
+    await post({ ...(await read(id)), comment: 'theirs' })
     await button(page).click()
-    isHeld = false
-    await page
-      .getByText(/just changed by someone else|changed by someone else/)
-      .first()
-      .waitFor()
+    await page.getByText('Comment: “theirs”. Saving replaces this with your input: Comment.').waitFor()
     expect(await page.getByLabel('Comment').inputValue()).toBe('mine')
     expect((await read(id)).comment).toBe('theirs')
     await button(page).click()
     await page.getByText(/^Silence updated/).waitFor()
     expect((await read(id)).comment).toBe('mine')
+  })
+
+  test('a reload keeps the input, and takes over a colleague’s change', async () => {
+    const id = await post({})
+    await using opened = await fixture.open(`/silences/${id}/edit`)
+    const { page } = opened
+    await page.getByLabel('Comment').fill('mine')
+    const endsAt = new Date(Date.now() + 5 * hour).toISOString()
+    await post({ ...(await read(id)), endsAt })
+    await page.reload()
+    expect(await page.getByLabel('Comment').inputValue()).toBe('mine')
+    await page.getByText('This silence was changed meanwhile. End: ').waitFor()
+    await button(page).click()
+    await page.getByText(/^Silence updated/).waitFor()
+    expect(await all()).toMatchObject([{ id, comment: 'mine', endsAt }])
   })
 
   test('creates a new silence when the edited one has expired', async () => {
@@ -302,30 +334,67 @@ describe('an existing silence', () => {
     const { page } = opened
     await page.getByLabel('Comment').fill('still needed')
     await expire(id)
+    await button(page).click()
     await page.getByText('This silence expired at').waitFor()
+    expect(await all()).toEqual([])
+    await page.getByLabel('Creator').fill('ada')
     await button(page).click()
     await page.getByText(/^Silenced 6 alerts/).waitFor()
     expect(await all()).toMatchObject([{ comment: 'still needed' }])
   })
 
-  test('offers to edit the replacement of the edited silence', async () => {
+  test('continues with the replacement of the edited silence, and keeps its matchers', async () => {
     const id = await post({})
     await using opened = await fixture.open(`/silences/${id}/edit`)
     const { page } = opened
     await page.getByLabel('Comment').fill('mine')
-    const { status, updatedAt, ...content } = await read(id)
-    const other = await post({
-      ...content,
-      matchers: [{ name: 'alertname', value: 'Lag', isRegex: false, isEqual: true }],
-    })
-    await page.getByText('This silence was replaced by').waitFor()
-    await page.getByRole('button', { name: 'Edit the replacement' }).click()
-    await page.getByText('This silence was replaced by').waitFor({ state: 'detached' })
-    expect(await page.getByLabel('Comment').inputValue()).toBe('mine')
+    const matchers = [{ name: 'instance', value: 'db-1|db-2', isRegex: true, isEqual: true }]
+    const other = await post({ ...(await read(id)), matchers })
+    await button(page).click()
+    await page.getByText(/changed meanwhile. Matchers: .*db-2/).waitFor()
     await button(page).click()
     await page.getByText(/^Silence updated/).waitFor()
-    expect(await all()).toHaveLength(1)
-    expect((await read(other)).status.state).toBe('expired')
+    expect(await all()).toMatchObject([{ id: other, comment: 'mine', matchers }])
+  })
+
+  test('a second submit after a lost response blames no one, also with more input', async () => {
+    const id = await post({})
+    await using opened = await fixture.open(`/silences/${id}/edit`)
+    const { page } = opened
+    await page.getByRole('combobox', { name: 'Matchers' }).fill('instance="db-1"')
+    await page.getByLabel('Comment').fill('first')
+    await page.route('**/api/v2/silences', (route) => route.fetch().then(() => route.abort()), { times: 1 })
+    await button(page).click()
+    await page.getByText('The connection to the server failed').waitFor()
+    await page.getByLabel('Comment').fill('second')
+    await button(page).click()
+    await page.getByText(/^Silence updated/).waitFor()
+    expect(await all()).toMatchObject([{ comment: 'second' }])
+  })
+
+  test('Recreate keeps the times of a cancelled planned silence, and leads to the new silence', async () => {
+    const at = (hours: number): string => new Date((Math.ceil(Date.now() / hour) + hours) * hour).toISOString()
+    const times = { startsAt: at(24), endsAt: at(26) }
+    const id = await post(times)
+    await expire(id)
+    await using opened = await fixture.open(`/silences/${id}`)
+    const { page } = opened
+    await page.getByRole('link', { name: 'Recreate' }).click()
+    await page.getByLabel('Creator').fill('ada')
+    await button(page).click()
+    await expect.poll(all).toMatchObject([times])
+    await expect.poll(() => hash(page)).toBe(`#/silences/${(await all())[0]?.id}`)
+  })
+
+  test('an edit of the matchers leads from the page of the silence to that of its replacement', async () => {
+    const id = await post({})
+    await using opened = await fixture.open(`/silences/${id}`)
+    const { page } = opened
+    await page.getByRole('link', { name: 'Edit', exact: true }).click()
+    await page.getByRole('combobox', { name: 'Matchers' }).fill('instance="db-1"')
+    await button(page).click()
+    await page.getByText(/^Silence updated/).waitFor()
+    await expect.poll(() => hash(page)).toBe(`#/silences/${(await all())[0]?.id}`)
   })
 
   test('that does not exist', async () => {

@@ -169,7 +169,7 @@ describe('the actions', () => {
     await page.getByText(/^Extended until .*\d:\d/).waitFor()
     expect(await hoursLeft(id)).toBe(hours)
     await page.getByRole('button', { name: 'Undo' }).click()
-    await page.getByText('Undone', { exact: true }).waitFor()
+    await page.getByText('Undone: Extend', { exact: true }).waitFor()
     expect(await hoursLeft(id)).toBe(1)
     await expire(id)
   })
@@ -198,11 +198,11 @@ describe('the actions', () => {
     await using opened = await fixture.open('/silences?search=Expire')
     const { page } = opened
     await page.getByRole('button', { name: 'Expire alertname="Expire"' }).click()
-    await page.getByText('Silence expired').waitFor()
+    await page.getByText('Silence expired: Expire').waitFor()
     expect((await read(id)).status.state).toBe('expired')
     await page.getByText('No current silence').waitFor()
     await page.getByRole('button', { name: 'Undo' }).click()
-    await page.getByText('Undone', { exact: true }).waitFor()
+    await page.getByText('Undone: Expire', { exact: true }).waitFor()
     const again = (await lines(page).first().getAttribute('data-silence')) ?? ''
     expect(await read(again)).toMatchObject({ status: { state: 'active' }, comment: 'to be undone' })
     await expire(again)
@@ -244,9 +244,9 @@ describe('the actions', () => {
     expect(await Promise.all(ids.map(hoursLeft))).toEqual([5, 5, 5])
     for (const box of await page.getByRole('checkbox').all()) await box.check()
     await page.getByRole('button', { name: 'Expire 3' }).click()
-    await page.getByText('Expired 3 silences', { exact: true }).waitFor()
+    await page.getByText(/^Expired 3 silences: Bulk\d and 2 more$/).waitFor()
     await expect.poll(() => lines(page).count()).toBe(0)
-    await page.getByRole('button', { name: 'Undo' }).last().click()
+    await page.getByRole('alertdialog').filter({ hasText: 'Expired 3' }).getByRole('button', { name: 'Undo' }).click()
     await expect.poll(() => lines(page).count()).toBe(3)
     // An expired silence leaves the list, so all ids are read first.
     const restored = await Promise.all((await lines(page).all()).map((line) => line.getAttribute('data-silence')))
@@ -277,13 +277,44 @@ describe('the actions', () => {
     for (const id of ids) await expire(id)
   })
 
+  test('each quick press of e adds an hour', async () => {
+    const id = await silence({ matchers: { alertname: 'Quick' } })
+    await using opened = await fixture.open('/silences?search=Quick')
+    const { page } = opened
+    const pressed = Promise.withResolvers<void>()
+    await lines(page).first().focus()
+    await page.route(/api\/v2\/silence/, (route) => pressed.promise.then(() => route.continue()))
+    for (const key of 'eee') await page.keyboard.press(key)
+    pressed.resolve()
+    await expect.poll(() => page.getByText(/^Extended until .*: Quick$/).count()).toBe(3)
+    expect(await hoursLeft(id)).toBe(4)
+    await expire(id)
+  })
+
+  test('Undo leaves a silence alone that a colleague has changed since', async () => {
+    const id = await silence({ matchers: { alertname: 'Shared' } })
+    await using opened = await fixture.open('/silences?search=Shared')
+    const { page } = opened
+    await lines(page).first().press('e')
+    await page.getByRole('button', { name: 'Undo' }).hover()
+    await fixture.router.post('/api/v2/silences', { ...(await read(id)), comment: 'theirs' })
+    await page.getByRole('button', { name: 'Undo' }).click()
+    await page.getByText('Nothing changed: changed by someone else (Shared)').waitFor()
+    expect([(await read(id)).comment, await hoursLeft(id)]).toEqual(['theirs', 2])
+    await expire(id)
+  })
+
   test('never revives a silence that someone else has expired', async () => {
     const id = await silence({ matchers: { alertname: 'Race' } })
     await using opened = await fixture.open('/silences?search=Race')
     const { page } = opened
     await lines(page).first().waitFor()
+    let isSent = false
+    page.on('request', (request) => (isSent ||= request.method() === 'POST'))
     await page.route('**/api/tocsin/v1/live', (route) => route.abort())
-    await page.route('**/api/v2/silences', (route) => route.abort())
+    await page.route('**/api/v2/silences', (route) =>
+      route.request().method() === 'GET' && !isSent ? route.abort() : route.continue(),
+    )
     await expire(id)
     await page.getByRole('button', { name: 'Extend alertname="Race"' }).click()
     await page.getByRole('menuitem', { name: 'by 1 h' }).click()

@@ -203,7 +203,9 @@ export class SilenceStore {
   add(silence: Silence, by: Attribution): Promise<SetResult> {
     const { id } = silence
     return this.#pendingChanges.run<SetResult>(id, async () =>
-      this.hasExisted(id) ? { ok: true, id } : toSetResult(await this.#create(silence, undefined, { now: this.#options.clock.now(), by })),
+      this.hasExisted(id)
+        ? { ok: true, id }
+        : toSetResult(await this.#create(silence, undefined, { now: this.#options.clock.now(), by })),
     )
   }
 
@@ -406,7 +408,11 @@ export class SilenceStore {
     return { ok: true, silence, isChanged: true }
   }
 
-  async #create(silence: Silence, replaced: Silence | undefined, { now, by }: WriteContext): Promise<Written | SilenceRefusal> {
+  async #create(
+    silence: Silence,
+    replaced: Silence | undefined,
+    { now, by }: WriteContext,
+  ): Promise<Written | SilenceRefusal> {
     const { limits, bus } = this.#options
     const count = this.#rows.size + this.#pendingCreations
     const excess = checkCount(count, limits) ?? checkSize(silence, this.#options)

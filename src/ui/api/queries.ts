@@ -242,43 +242,12 @@ function useResource<T>(name: QueryName, path: string, refetchInterval: Duration
   return useQuery({ queryKey: [name], queryFn: ({ signal }) => client.readLive<T>(path, signal), refetchInterval })
 }
 
-const silencePollInterval: Duration = 3 * second
-
-/**
- * Fetches one silence every few seconds. The page that edits a silence needs this, because it pauses the live updates,
- * and someone else may change the silence meanwhile.
- */
-export function useLatestSilence(id: string) {
-  const { client } = useServices()
-  return useQuery({
-    queryKey: ['silence', id],
-    queryFn: ({ signal }) => client.request<WireSilence>(silencePath(id), { signal }),
-    refetchInterval: silencePollInterval,
-    refetchOnMount: 'always',
-    gcTime: 0,
-  })
-}
-
 /**
  * Whether a request failed because no silence has the id. The server responds with 404, or with 422 when the id is
  * malformed.
  */
 export function isNotFound(error: Error | null): boolean {
   return error instanceof ApiError && (error.status === 404 || error.status === 422)
-}
-
-/**
- * Returns the silence that replaced an expired silence, or undefined when there is none. When a user changes the
- * matchers of a silence, the server expires it and creates a new one with the same `updatedAt`.
- */
-export function useReplacement(expired: WireSilence): WireSilence | undefined {
-  const { client } = useServices()
-  const { data } = useQuery({
-    queryKey: ['replacement', expired.id, expired.updatedAt],
-    queryFn: ({ signal }) => client.request<readonly WireSilence[]>('api/v2/silences?expired=false', { signal }),
-    gcTime: 0,
-  })
-  return data?.find(({ id, updatedAt }) => id !== expired.id && updatedAt === expired.updatedAt)
 }
 
 export function silencePath(id: string): string {

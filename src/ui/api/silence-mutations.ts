@@ -1,160 +1,227 @@
-// The mutations for all data that the page changes on the server. After each mutation, the page refetches the silences
-// and alerts.
+// All changes that the page makes to silences. Each request names the version that it is based on, so the server
+// refuses to overwrite what the user has not seen.
 
-import { useMutation, useQueryClient } from '@tanstack/react-query'
-import type { WirePostableSilence, WireSilence } from '../../api/v2/schema.ts'
-import { type Services, useServices } from '../services.tsx'
-import { hasSameMatchers, toPostableSilence } from '../silences/wire-silence.ts'
+import type { WirePostableSilence, WireSilence, WireWrittenSilence } from '../../api/v2/schema.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import type { PageClock } from '../page-clock.ts'
+import { changedFields, hasSameMatchers, toPostableSilence } from '../silences/wire-silence.ts'
+import { type ApiClient, isOutdated } from './client.ts'
+import { fetchLatestSilence } from './latest-silence.ts'
+import type { OwnWrites } from './own-writes.ts'
 import { silencePath } from './queries.ts'
-import type { QueryName } from './query-names.ts'
+
+/** The services that a change needs. */
+export interface Writer {
+  readonly client: ApiClient
+  readonly clock: Pick<PageClock, 'now'>
+  readonly settings: { readonly creator: { readonly value: string } }
+  readonly ownWrites: OwnWrites
+}
+
+/** A change that the server has confirmed. */
+export interface Change {
+  readonly kind: 'changed'
+  /** Undefined for a new silence. */
+  readonly before: WireSilence | undefined
+  readonly after: WireSilence
+}
+
+/** Why a silence was left as it is. `changed` and `replaced` mean that the user has not seen its latest version. */
+export type SkipReason = 'expired' | 'ends later' | 'changed' | 'replaced'
+
+export type ChangeResult =
+  | Change
+  | { readonly kind: 'skipped'; readonly reason: SkipReason; readonly silence: WireSilence }
+  | { readonly kind: 'failed'; readonly error: unknown; readonly silence: WireSilence }
 
 /** The limit keeps the server and the browser's connections free for other requests. */
 const maxConcurrentRequests = 6
 
+/** How often an extension is tried while others keep changing the silence. */
+const maxAttempts = 3
+
 /**
- * Returns a mutation that updates the silences that have an id, and creates the others. It resolves with the ids of all
- * silences, in the order of its argument. When some requests fail, it rejects with the first ApiError after all
- * requests have ended.
+ * Moves the ends of silences. If someone else has changed a silence, that version is extended, so their change stays.
+ * Never rejects.
+ * @param endAfter returns the new end, or undefined if the silence already ends later
  */
-export function useSetSilences() {
-  const services = useServices()
-  return useMutation({
-    mutationFn: (silences: readonly WirePostableSilence[]) =>
-      settleAll(silences, (silence) => postSilence(services, silence)),
-    onSettled: useRefetch(),
-  })
+export function extendSilences(
+  writer: Writer,
+  seen: readonly WireSilence[],
+  endAfter: (end: Instant) => Instant | undefined,
+): Promise<readonly ChangeResult[]> {
+  const extend = async (current: WireSilence, attempt: number): Promise<ChangeResult> => {
+    if (hasEnded(writer, current)) return skipped(current, 'expired')
+    const end = endAfter(Date.parse(current.endsAt))
+    if (end === undefined) return skipped(current, 'ends later')
+    const body = { ...toPostableSilence(current), endsAt: new Date(end).toISOString() }
+    const written = await post(writer, body, current).catch(ignoreOutdated)
+    if (written?.isChanged) return { kind: 'changed', before: current, after: written.silence }
+    const latest = await fetchLatestSilence(writer.client, current.id)
+    if (latest.id !== current.id) return skipped(current, 'replaced')
+    return attempt < maxAttempts ? extend(latest, attempt + 1) : skipped(current, 'changed')
+  }
+  return settleAll(seen, (silence) => change(writer, silence, (current) => extend(current, 1)))
+}
+
+/** Expires the silences that no one else has changed since the user saw them. Never rejects. */
+export function expireSilences(writer: Writer, seen: readonly WireSilence[]): Promise<readonly ChangeResult[]> {
+  return settleAll(seen, (silence) => change(writer, silence, (current) => expire(writer, current)))
+}
+
+/** Takes back changes, except in silences that someone else has changed since. Never rejects. */
+export function undoChanges(writer: Writer, changes: readonly Change[]): Promise<readonly ChangeResult[]> {
+  return settleAll(changes, ({ before, after }) =>
+    change(writer, after, async (current) => {
+      if (before === undefined || hasEnded(writer, before)) return expire(writer, current)
+      if (hasEnded(writer, current) && after.status.state !== 'expired') return skipped(current, 'expired')
+      // The user's own later changes of other fields stay. An expired silence is named by its id, too, so that the
+      // silence that the server creates in its place belongs to the same schedule.
+      const previous = toPostableSilence(before)
+      const restored = Object.fromEntries(changedFields(before, after).map((field) => [field, previous[field]]))
+      const { silence, isChanged } = await post(writer, { ...toPostableSilence(current), ...restored }, current)
+      return { kind: 'changed', before: isChanged ? current : silence, after: silence }
+    }),
+  )
 }
 
 /** The silences of one submit of the form. */
 export interface Submission {
+  /** They have no ids. If there is a `base`, the first one takes its place. */
   readonly silences: readonly WirePostableSilence[]
+  /** The version that the user has edited. Undefined for new silences. */
+  readonly base: WireSilence | undefined
   /** The requests of earlier submits that have failed. The server may have saved them nevertheless. */
   readonly unconfirmed: readonly WirePostableSilence[]
 }
 
 /**
- * Returns a mutation that saves all silences or none, and resolves with their ids. What an earlier submit has left on
- * the server is updated, or expired if it is no longer wanted. Alertmanager's API has neither transactions nor
- * idempotency keys.
+ * Saves all silences or none. What an earlier submit has left on the server is updated, or expired if it is no longer
+ * wanted. Alertmanager's API has neither transactions nor idempotency keys.
+ * @throws ApiError, for which `isOutdated` is true if someone else has changed `base`
  */
-export function useSubmitSilences() {
-  const services = useServices()
-  return useMutation({ mutationFn: (submission: Submission) => submit(services, submission), onSettled: useRefetch() })
-}
-
-async function submit(services: Services, { silences, unconfirmed }: Submission): Promise<readonly string[]> {
-  const { client, clock } = services
+export async function submitSilences(writer: Writer, submission: Submission): Promise<readonly Change[]> {
+  const { silences, base, unconfirmed } = submission
   const stored =
-    unconfirmed.length === 0 ? [] : await client.request<readonly WireSilence[]>('api/v2/silences?expired=false')
-  const leftovers = stored.filter((each) =>
-    unconfirmed.some(
-      (sent) =>
-        sent.id !== each.id &&
-        sent.endsAt === each.endsAt &&
-        sent.comment === each.comment &&
-        hasSameMatchers(sent, each),
-    ),
-  )
-  const expire = (id: string) => expireSilence(services, id)
-  const saved: string[] = []
+    unconfirmed.length === 0 ? [] : await writer.client.request<readonly WireSilence[]>('api/v2/silences?expired=false')
+  const leftovers = stored.filter((each) => each.id !== base?.id && unconfirmed.some((sent) => isFrom(sent, each)))
+  const saved: Change[] = []
+  const create = async (silence: WirePostableSilence): Promise<void> => {
+    const leftover = leftovers.find((each) => hasSameMatchers(each, silence))
+    const { silence: after } = await post(writer, leftover ? inPlaceOf(writer, leftover, silence) : silence, leftover)
+    saved.push({ kind: 'changed', before: undefined, after })
+  }
+  const [first, ...others] = silences
   try {
-    await settleAll(silences, async (silence) => {
-      const leftover = leftovers.find((each) => hasSameMatchers(each, silence))
-      // With another start, the server would replace an active silence.
-      const hasBegun = leftover?.status.state === 'active' && Date.parse(silence.startsAt) <= clock.now()
-      saved.push(
-        await postSilence(services, {
-          ...(leftover && { id: leftover.id }),
-          ...silence,
-          ...(hasBegun && { startsAt: leftover.startsAt }),
-        }),
-      )
-    })
+    await settleAll(base ? others : silences, create)
+    // The edit comes last, because expiring its silence would not take it back.
+    if (base && first) saved.unshift(await edit(writer, first, { base, unconfirmed }))
   } catch (error) {
     // If this fails too, the next submit finds them.
-    await Promise.allSettled(saved.map(expire))
+    await undoChanges(writer, saved)
     throw error
   }
-  await settleAll(
-    leftovers.filter(({ id }) => !saved.includes(id)),
-    ({ id }) => expire(id),
-  )
+  const unwanted = leftovers.filter(({ id }) => !saved.some(({ after }) => after.id === id))
+  await settleAll(unwanted, (each) => expire(writer, each).catch(ignoreOutdated))
   return saved
 }
 
-/** What `useChangeSilences` does with a silence. */
-export type SilenceChange =
-  | { readonly kind: 'update'; readonly silence: WirePostableSilence }
-  | { readonly kind: 'expire' }
-  /** Leaves the silence unchanged. The page shows the reason after the text 'Nothing changed: '. */
-  | { readonly kind: 'skip'; readonly reason: string }
-
-export type ChangeResult =
-  /** @property undo the request body that restores the previous version of the silence */
-  | { readonly kind: 'changed'; readonly undo: WirePostableSilence }
-  | { readonly kind: 'skipped'; readonly reason: string }
-  | { readonly kind: 'failed'; readonly error: unknown }
-
-interface ChangeRequest {
-  readonly ids: readonly string[]
-  readonly decide: (latest: WireSilence) => SilenceChange
-}
-
-/**
- * Returns a mutation for silences that someone else may have changed since the page fetched them. For each silence, it
- * fetches the latest version, passes this version to `decide`, and makes the change that `decide` returns. It never
- * rejects.
- */
-export function useChangeSilences() {
-  const services = useServices()
-  return useMutation({
-    mutationFn: ({ ids, decide }: ChangeRequest) =>
-      settleAll(ids, (id) =>
-        changeSilence(services, id, decide).catch((error): ChangeResult => ({ kind: 'failed', error })),
-      ),
-    onSettled: useRefetch(),
+async function edit(
+  writer: Writer,
+  body: WirePostableSilence,
+  { base, unconfirmed }: Pick<Submission, 'unconfirmed'> & { readonly base: WireSilence },
+): Promise<Change> {
+  const { silence, isChanged } = await post(writer, { ...body, id: base.id }, base).catch(async (error: unknown) => {
+    if (!isOutdated(error) || unconfirmed.length === 0) throw error
+    // The newer version may be the user's own, from a submit whose response was lost.
+    const latest = await fetchLatestSilence(writer.client, base.id)
+    if (!unconfirmed.some((sent) => isFrom(sent, latest))) throw error
+    return post(writer, inPlaceOf(writer, latest, body), latest)
   })
+  // If a colleague has made the same change, an undo must not take it back.
+  const isOwn = isChanged || unconfirmed.length > 0
+  return { kind: 'changed', before: isOwn ? base : silence, after: silence }
 }
 
-async function changeSilence(
-  services: Services,
-  id: string,
-  decide: (latest: WireSilence) => SilenceChange,
+/** Whether a silence is what a request has stored. The server may have set its creator, and moved its start forward. */
+function isFrom(sent: WirePostableSilence, stored: WireSilence): boolean {
+  const isStartMoved = stored.status.state === 'active' && sent.startsAt < stored.startsAt
+  return changedFields(sent, stored).every((field) => field === 'createdBy' || (field === 'startsAt' && isStartMoved))
+}
+
+function inPlaceOf({ clock }: Writer, stored: WireSilence, body: WirePostableSilence): WirePostableSilence {
+  // With another start, the server would replace an active silence.
+  const hasBegun = stored.status.state === 'active' && Date.parse(body.startsAt) <= clock.now()
+  return { ...body, id: stored.id, ...(hasBegun && { startsAt: stored.startsAt }) }
+}
+
+function change(
+  writer: Writer,
+  seen: WireSilence,
+  task: (current: WireSilence) => Promise<ChangeResult>,
 ): Promise<ChangeResult> {
-  const latest = await services.client.request<WireSilence>(silencePath(id))
-  const change = decide(latest)
-  switch (change.kind) {
-    case 'skip':
-      return { kind: 'skipped', reason: change.reason }
-    case 'update':
-      return {
-        kind: 'changed',
-        undo: { ...toPostableSilence(latest), id: await postSilence(services, change.silence) },
-      }
-    case 'expire': {
-      await expireSilence(services, id)
-      // The server cannot reactivate an expired silence. Without an id, the request body creates a new silence in its
-      // place.
-      const { id: _, ...withoutId } = toPostableSilence(latest)
-      return { kind: 'changed', undo: withoutId }
-    }
-    default:
-      return change satisfies never
-  }
+  return writer.ownWrites.inTurn(seen, (current) =>
+    task(current)
+      .catch((error: unknown) => (isOutdated(error) ? explainSkip(writer, current) : Promise.reject(error)))
+      .catch((error: unknown): ChangeResult => ({ kind: 'failed', error, silence: current })),
+  )
 }
 
-async function postSilence({ client, settings }: Services, body: WirePostableSilence): Promise<string> {
-  const path = 'api/v2/silences'
-  const { silenceID } = await client.request<{ readonly silenceID: string }>(path, {
+async function expire(writer: Writer, current: WireSilence): Promise<ChangeResult> {
+  if (current.status.state === 'expired') return skipped(current, 'expired')
+  const response = await writer.client.request<WireWrittenSilence | undefined>(silencePath(current.id), {
+    method: 'DELETE',
+    author: writer.settings.creator.value,
+    basedOn: current.updatedAt,
+  })
+  if (response?.isChanged === false) return explainSkip(writer, current)
+  const endsAt = new Date(writer.clock.now()).toISOString()
+  const after = response?.silence ?? assumeStored(writer, { ...current, endsAt })
+  writer.ownWrites.record(current, after)
+  return { kind: 'changed', before: current, after }
+}
+
+async function explainSkip({ client }: Writer, seen: WireSilence): Promise<ChangeResult> {
+  const latest = await fetchLatestSilence(client, seen.id)
+  if (latest.status.state === 'expired') return skipped(seen, 'expired')
+  return skipped(seen, latest.id === seen.id ? 'changed' : 'replaced')
+}
+
+async function post(
+  writer: Writer,
+  body: WirePostableSilence,
+  base: WireSilence | undefined,
+): Promise<{ readonly silence: WireSilence; readonly isChanged: boolean }> {
+  const response = await writer.client.request<WireWrittenSilence>('api/v2/silences', {
     method: 'POST',
     body,
-    author: settings.creator.value,
+    author: writer.settings.creator.value,
+    // Only a request that names a version gets the stored one back.
+    basedOn: base?.updatedAt ?? new Date(0).toISOString(),
   })
-  return silenceID
+  const { silenceID: id, silence = assumeStored(writer, { ...body, id }), isChanged = true } = response
+  if (base !== undefined && isChanged) writer.ownWrites.record(base, silence)
+  return { silence, isChanged }
 }
 
-function expireSilence({ client, settings }: Services, id: string): Promise<void> {
-  return client.request(silencePath(id), { method: 'DELETE', author: settings.creator.value })
+/** A replica of an earlier release does not respond with the stored version. */
+function assumeStored({ clock }: Writer, silence: WirePostableSilence & { readonly id: string }): WireSilence {
+  const now = new Date(clock.now()).toISOString()
+  const state = silence.endsAt <= now ? 'expired' : silence.startsAt > now ? 'pending' : 'active'
+  return { ...silence, updatedAt: now, status: { state } }
+}
+
+function hasEnded({ clock }: Writer, { status, endsAt }: WireSilence): boolean {
+  return status.state === 'expired' || Date.parse(endsAt) <= clock.now()
+}
+
+function skipped(silence: WireSilence, reason: SkipReason): ChangeResult {
+  return { kind: 'skipped', reason, silence }
+}
+
+function ignoreOutdated(error: unknown): undefined {
+  if (isOutdated(error)) return undefined
+  throw error
 }
 
 /**
@@ -173,13 +240,4 @@ async function settleAll<Item, Result>(
     if (result.status === 'rejected') throw result.reason
     return result.value
   })
-}
-
-/** Returns a function that refetches the silences and alerts. The function does not wait for the responses. */
-function useRefetch(): () => void {
-  const queries = useQueryClient()
-  return () => {
-    for (const name of ['silences', 'groups'] satisfies QueryName[])
-      void queries.invalidateQueries({ queryKey: [name] })
-  }
 }

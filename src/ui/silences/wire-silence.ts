@@ -32,9 +32,34 @@ export function toPostableSilence(silence: WireSilence): WirePostableSilence {
   return { id, matchers, startsAt, endsAt, createdBy, comment, annotations }
 }
 
-/** Returns the id of the schedule that has created a silence, if one has. */
-export function scheduleIdOf({ annotations }: Pick<WireSilence, 'annotations'>): string | undefined {
-  return annotations?.[silenceAnnotations.schedule]
+/** Returns the id of the schedule that a silence belongs to, by the rule of the server's `scheduleOf`. */
+export function scheduleIdOf({ id, annotations }: Pick<WireSilence, 'id' | 'annotations'>): string | undefined {
+  return id[14] === '8' ? annotations?.[silenceAnnotations.schedule] : undefined
+}
+
+/** Returns a text that identifies the occurrence of a schedule that a silence belongs to, if it belongs to one. */
+export function occurrenceOf(silence: WireSilence): string | undefined {
+  const scheduleId = scheduleIdOf(silence)
+  return scheduleId && `${scheduleId} ${silence.annotations?.[silenceAnnotations.occurrence]}`
+}
+
+/** Whether a silence was expired before its time. That overwrites its end. */
+export function wasEndedEarly({ updatedAt, endsAt }: WireSilence): boolean {
+  return Date.parse(updatedAt) >= Date.parse(endsAt)
+}
+
+const silenceFields = ['matchers', 'startsAt', 'endsAt', 'createdBy', 'comment', 'annotations'] as const
+
+/** A field of a silence that a client can set. */
+export type SilenceField = (typeof silenceFields)[number]
+
+/** Returns the fields in which two versions of a silence differ. */
+export function changedFields(one: WirePostableSilence, other: WirePostableSilence): readonly SilenceField[] {
+  const annotationsText = (silence: WirePostableSilence): string => JSON.stringify(ownAnnotations(silence).toSorted())
+  return silenceFields.filter((field) => {
+    if (field === 'matchers') return !hasSameMatchers(one, other)
+    return field === 'annotations' ? annotationsText(one) !== annotationsText(other) : one[field] !== other[field]
+  })
 }
 
 /** Returns the annotations without those that link a silence to its schedule, which the server maintains. */

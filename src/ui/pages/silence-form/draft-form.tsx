@@ -34,10 +34,13 @@ interface DraftFormProps {
   readonly onCancel: () => void
   readonly renderTimes: (errors: DraftErrors) => ReactNode
   readonly abovePreview?: ReactNode
+  /** A text beside the button, while no submit has a message of its own. */
+  readonly notice?: string | undefined
 }
 
 /** The focus begins in the comment, or in the matchers if there are none. Ctrl+Enter submits from any field. */
-export function DraftForm({ draftState, buttonText, onSave, onCancel, renderTimes, abovePreview }: DraftFormProps) {
+export function DraftForm(props: DraftFormProps) {
+  const { draftState, buttonText, onSave, onCancel, renderTimes, abovePreview, notice } = props
   const { draft, validated, preview, known, change } = draftState
   const warning = previewWarning(preview, [...known.corrections.keys()])
   const { settings } = useServices()
@@ -101,6 +104,7 @@ export function DraftForm({ draftState, buttonText, onSave, onCancel, renderTime
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
     event.preventDefault()
     event.stopPropagation()
+    if (event.repeat) return
     // A matcher that is still being typed becomes a chip when its input loses the focus.
     flushSync(() => button.current?.focus())
     button.current?.click()
@@ -135,9 +139,9 @@ export function DraftForm({ draftState, buttonText, onSave, onCancel, renderTime
           </div>
         </div>
         <div className={`${card.box} ${classes.footer}`} data-submit-bar>
-          {failure !== undefined && (
+          {(failure ?? notice) !== undefined && (
             <p className={classes.failure} role="alert">
-              {failure}
+              {failure ?? notice}
             </p>
           )}
           {overrideReason !== undefined && (
@@ -167,6 +171,8 @@ export function DraftForm({ draftState, buttonText, onSave, onCancel, renderTime
               type="submit"
               variant="primary"
               disabled={phase === 'saving' || isPending || !maySilence}
+              // The second click of a double click would confirm a warning that the user has had no time to read.
+              onClick={(event) => event.detail > 1 && event.preventDefault()}
             >
               {buttonText}
             </Button>

@@ -110,6 +110,18 @@ describe('editing', () => {
     expect(draftFromSilence(pending, when).start).toBe('2026-11-21T13:00')
   })
 
+  test('a pending silence keeps the seconds of its start', () => {
+    const pending = { ...stored, startsAt: '2026-11-21T13:00:20.000Z' }
+    const draft = draftFromSilence(pending, when)
+    expect(postableFromDraft(draft, validateDraft(draft, when), pending).startsAt).toBe(pending.startsAt)
+  })
+
+  test('a cancelled silence whose planned start is unknown asks for one', () => {
+    const at = '2026-11-21T11:00:00.000Z'
+    const draft = draftFromSilence({ ...stored, startsAt: at, endsAt: at, updatedAt: at }, when)
+    expect(validateDraft(draft, when).errors.start).toBe('Enter a date and a time.')
+  })
+
   test('an expired silence is recreated with its duration', () => {
     const expired = { ...stored, startsAt: '2026-11-20T11:00:00.000Z', endsAt: '2026-11-20T15:00:00.000Z' }
     const draft = draftFromSilence(expired, when)

@@ -10,7 +10,13 @@ import { type Duration, hour, type Instant } from '../../../model/time/instant.t
 import { formatLocalDateTime, parseLocalDateTime } from '../../components/time/local-date-time.ts'
 import { type Chip, chipOf, hasOnlyWords, matchersOf, parseFilters } from '../../filter/chip.ts'
 import type { TimeZone } from '../../settings/settings.ts'
-import { fromWireMatcher, matchesAbsent, ownAnnotations, toWireMatcher } from '../../silences/wire-silence.ts'
+import {
+  fromWireMatcher,
+  matchesAbsent,
+  ownAnnotations,
+  toWireMatcher,
+  wasEndedEarly,
+} from '../../silences/wire-silence.ts'
 import type { SearchParams } from '../../url-search.ts'
 import type { SearchOffer } from './choice/search-offers.ts'
 import { choiceFor, type DurationChoice, endTimeOf, remainingLength } from './duration-choice.ts'
@@ -78,35 +84,44 @@ export function draftFromContent(
   }
 }
 
+/** When a silence was meant to apply, before someone expired it. */
+export interface PlannedPeriod {
+  readonly start: Instant
+  readonly end: Instant
+}
+
 /**
- * Returns a draft to edit the silence. For an expired silence, the draft starts now.
- * @param plannedLength how long an expired silence was meant to last, if that is known
+ * Returns a draft to edit the silence, or to recreate an expired one. That starts now, unless it was cancelled before
+ * it began.
+ * @param planned the period of an expired silence, if that is known
  */
 export function draftFromSilence(
   silence: WireSilence,
-  { now, zone }: TimeContext,
-  plannedLength?: Duration,
+  { now, zone }: { readonly now: Instant; readonly zone: string },
+  planned?: PlannedPeriod,
 ): SilenceDraft {
   const startsAt = Date.parse(silence.startsAt)
   const endsAt = Date.parse(silence.endsAt)
   const draft = { ...draftFromContent(silence), inputZone: zone }
-  if (silence.status.state === 'expired' || endsAt <= now) {
-    // How soon someone has ended a silence says nothing about how long the next one should be.
-    return {
-      ...draft,
-      duration: choiceFor(plannedLength ?? Math.max(endsAt - startsAt, wasEndedEarly(silence) ? hour : 0)),
-    }
-  }
+  const during = ({ start, end }: PlannedPeriod): SilenceDraft => ({
+    ...draft,
+    start: start > now ? formatLocalDateTime(start, zone) : undefined,
+    duration: { kind: 'until', text: formatLocalDateTime(end, zone) },
+  })
+  if (silence.status.state !== 'expired' && endsAt > now) return during({ start: startsAt, end: endsAt })
+  // Expiring a pending silence overwrites its start, too.
+  const wasCancelled = startsAt === endsAt
+  if (planned !== undefined)
+    return wasCancelled && planned.end > now
+      ? during(planned)
+      : { ...draft, duration: choiceFor(planned.end - planned.start) }
   return {
     ...draft,
-    start: startsAt > now ? formatLocalDateTime(startsAt, zone) : undefined,
-    duration: { kind: 'until', text: formatLocalDateTime(endsAt, zone) },
+    // The user has to enter the start again.
+    start: wasCancelled ? '' : undefined,
+    // How soon someone has ended a silence says nothing about how long the next one should be.
+    duration: choiceFor(Math.max(endsAt - startsAt, wasEndedEarly(silence) ? hour : 0)),
   }
-}
-
-/** Whether a silence was expired before its time. That overwrites its end. */
-export function wasEndedEarly({ updatedAt, endsAt }: WireSilence): boolean {
-  return Date.parse(updatedAt) >= Date.parse(endsAt)
 }
 
 /** Returns the chips of each silence that a draft makes. */
@@ -213,14 +228,16 @@ export function postableFromDraft(
   { start, end = start }: ValidatedDraft,
   replaced: WireSilence | undefined,
 ): WirePostableSilence {
-  const keepsStart = replaced !== undefined && draft.start === undefined && Date.parse(replaced.startsAt) <= start
+  const keepsStart =
+    replaced !== undefined &&
+    (draft.start === undefined ? Date.parse(replaced.startsAt) <= start : hasStartOf(draft, replaced))
   const annotations: Record<string, string> = Object.create(null)
   for (const { name, text } of draft.annotations) if (name.trim() !== '') annotations[name.trim()] = text
   return {
     ...(replaced === undefined ? {} : { id: replaced.id }),
     matchers: matchersOf(draft.chips).map(toWireMatcher),
     startsAt: keepsStart ? replaced.startsAt : new Date(start).toISOString(),
-    endsAt: isSameMinute(draft, replaced) ? replaced.endsAt : new Date(end).toISOString(),
+    endsAt: replaced !== undefined && hasEndOf(draft, replaced) ? replaced.endsAt : new Date(end).toISOString(),
     createdBy: draft.creator.trim(),
     comment: draft.comment.trim(),
     annotations,
@@ -231,10 +248,11 @@ export function postableFromDraft(
  * Whether the user has left the end of the silence unchanged. The request body must then contain the exact end of the
  * silence, because the input has no seconds.
  */
-function isSameMinute(
-  { duration, inputZone }: SilenceDraft,
-  replaced: WireSilence | undefined,
-): replaced is WireSilence {
-  if (replaced === undefined || duration.kind !== 'until') return false
-  return duration.text === formatLocalDateTime(Date.parse(replaced.endsAt), inputZone)
+export function hasEndOf({ duration, inputZone }: SilenceDraft, { endsAt }: WireSilence): boolean {
+  return duration.kind === 'until' && duration.text === formatLocalDateTime(Date.parse(endsAt), inputZone)
+}
+
+/** Like `hasEndOf`, for a start that the form shows as a date. */
+export function hasStartOf({ start, inputZone }: SilenceDraft, { startsAt }: WireSilence): boolean {
+  return start === formatLocalDateTime(Date.parse(startsAt), inputZone)
 }

@@ -35,3 +35,13 @@ test.each<[DurationChoice, string, number | undefined]>([
   const at = (time: string) => Date.parse(`2026-11-20T${time}Z`)
   expect(remainingLength(choice, { start: at(start), now: at('09:10:20'), zone: 'UTC' })).toBe(expected)
 })
+
+test.each<[DurationChoice, string, string, string]>([
+  [{ kind: 'morning' }, 'Asia/Tokyo', '2026-11-21T00:00:00.000Z', '00:00 UTC'],
+  [{ kind: 'morning' }, 'America/Los_Angeles', '2026-11-20T17:00:00.000Z', '17:00 UTC'],
+  [{ kind: 'monday' }, 'Asia/Tokyo', '2026-11-23T00:00:00.000Z', '00:00 UTC'],
+])('%j in the zone %s', (choice, inputZone, end, text) => {
+  const context = { start: now, now, zone: 'UTC', inputZone } as const
+  expect(new Date(endTimeOf(choice, context) ?? 0).toISOString()).toBe(end)
+  expect(durationText(choice, context)).toContain(text)
+})

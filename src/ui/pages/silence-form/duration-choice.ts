@@ -5,7 +5,12 @@ import { formatDuration as durationSyntax } from '../../../model/time/duration.t
 import { type Duration, hour, type Instant, minute } from '../../../model/time/instant.ts'
 import { readTypedDuration } from '../../../model/time/typed-duration.ts'
 import { formatDuration, formatShortTime } from '../../components/time/format-time.ts'
-import { nextMondayAt9, nextMorningAt9, parseLocalDateTime } from '../../components/time/local-date-time.ts'
+import {
+  formatLocalDateTime,
+  nextMondayAt9,
+  nextMorningAt9,
+  parseLocalDateTime,
+} from '../../components/time/local-date-time.ts'
 import type { TimeZone } from '../../settings/settings.ts'
 
 export type DurationChoice =
@@ -43,7 +48,7 @@ interface ChoiceContext {
   readonly start: Instant
   readonly now: Instant
   readonly zone: TimeZone
-  /** The zone of an exact time. By default, that of the page. */
+  /** The zone of an exact time, and of 9:00. By default, that of the page. */
   readonly inputZone?: string
 }
 
@@ -58,14 +63,20 @@ export function endTimeOf(
     case 'typed':
       return endAfter(choice.text, start)
     case 'morning':
-      return nextMorningAt9(Math.max(start, now), zone)
+      return inZone(nextMorningAt9, Math.max(start, now), inputZone)
     case 'monday':
-      return nextMondayAt9(Math.max(start, now), zone)
+      return inZone(nextMondayAt9, Math.max(start, now), inputZone)
     case 'until':
       return parseLocalDateTime(choice.text, inputZone)
     default:
       return choice satisfies never
   }
+}
+
+/** Applies a rule about the time of day in any zone, by reading that zone's clock as UTC. */
+function inZone(next: (after: Instant, zone: 'UTC') => Instant, after: Instant, zone: string): Instant | undefined {
+  const found = next(Date.parse(`${formatLocalDateTime(after, zone)}Z`), 'UTC')
+  return parseLocalDateTime(formatLocalDateTime(found, 'UTC'), zone)
 }
 
 function endAfter(text: string, start: Instant): Instant | undefined {
@@ -94,12 +105,13 @@ export function remainingLength(choice: DurationChoice, context: ChoiceContext):
   return choice.kind === 'typed' && start >= now ? length : Math.ceil(length / minute) * minute
 }
 
-/** Describes a choice, as in `for 4 h`, `until 9:00` or `until 18:30`. */
+/** Describes a choice, as in `for 4 h`, `until 9:00` or `until 18:30`. A part in the past does not count. */
 export function durationText(choice: DurationChoice, context: ChoiceContext): string {
   const end = endTimeOf(choice, context)
   if (end === undefined) return t`until …`
-  if (choice.kind === 'for' || choice.kind === 'typed') return t`for ${formatDuration(end - context.start)}`
-  if (context.start <= context.now) {
+  if (choice.kind === 'for' || choice.kind === 'typed')
+    return t`for ${formatDuration(remainingLength(choice, context) ?? 0)}`
+  if (context.start <= context.now && (context.inputZone ?? context.zone) === context.zone) {
     if (choice.kind === 'morning') return t`until 9:00`
     if (choice.kind === 'monday') return t`until Monday 9:00`
   }

@@ -2,25 +2,38 @@
 // the silence.
 
 import { t } from '@lingui/core/macro'
+import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
-import { useState } from 'react'
-import type { WireSilence } from '../../../api/v2/schema.ts'
-import type { Duration } from '../../../model/time/instant.ts'
-import { isNotFound, useLatestSilence } from '../../api/queries.ts'
+import { useEffect, useMemo, useRef, useState } from 'react'
+import type { WirePostableSilence, WireSilence } from '../../../api/v2/schema.ts'
+import { type Duration, second } from '../../../model/time/instant.ts'
+import { fetchLatestSilence } from '../../api/latest-silence.ts'
+import { isNotFound, silencePath } from '../../api/queries.ts'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { useServices } from '../../services.tsx'
 import { ScheduleLink } from '../../silences/schedule-link.tsx'
 import { SilenceNotFound } from '../../silences/silence-not-found.tsx'
-import { scheduleIdOf } from '../../silences/wire-silence.ts'
-import { draftFromSilence } from './draft.ts'
-import { EditConflict } from './edit-conflict.tsx'
+import { hasSameMatchers, scheduleIdOf, wasEndedEarly } from '../../silences/wire-silence.ts'
+import { draftFromSilence, type PlannedPeriod, type SilenceDraft } from './draft.ts'
+import { mergeDraft } from './merge-draft.ts'
 import { SilenceForm } from './silence-form.tsx'
 import { useDraft } from './use-draft.ts'
-import { usePlannedLength } from './use-planned-length.ts'
+import { usePlannedPeriod } from './use-planned-period.ts'
+import { useStoredEdits } from './use-stored-edits.ts'
+
+const retryInterval: Duration = 3 * second
 
 export function EditSilencePage() {
   const { silenceId = '' } = useParams({ strict: false })
-  const { data, error } = useLatestSilence(silenceId)
+  const { client } = useServices()
+  const { data, error } = useQuery<WireSilence>({
+    queryKey: ['silence', silenceId],
+    queryFn: ({ signal }) => client.request<WireSilence>(silencePath(silenceId), { signal }),
+    // The live updates do not repeat this request if it fails.
+    refetchInterval: ({ state }) => state.data === undefined && retryInterval,
+    refetchOnMount: 'always',
+    gcTime: 0,
+  })
   if (data !== undefined) return <LoadedSilence key={silenceId} silence={data} />
   if (isNotFound(error)) return <SilenceNotFound />
   return (
@@ -36,76 +49,103 @@ export function EditSilencePage() {
 }
 
 function LoadedSilence({ silence }: { readonly silence: WireSilence }) {
-  // The form must stay on the screen if the silence expires while it is being edited.
-  const [initial] = useState(silence)
-  const { isLoading, length } = usePlannedLength(initial)
-  return isLoading ? (
-    <PageTitle>{t`Recreate silence`}</PageTitle>
-  ) : (
-    <EditSilence initial={initial} plannedLength={length} />
-  )
+  const [opened] = useState(silence)
+  const { isLoading, planned } = usePlannedPeriod(opened)
+  return isLoading ? <PageTitle>{t`Recreate silence`}</PageTitle> : <EditSilence opened={opened} planned={planned} />
 }
 
-function EditSilence({
-  initial,
-  plannedLength,
-}: {
-  readonly initial: WireSilence
-  readonly plannedLength: Duration | undefined
-}) {
-  const { clock, settings } = useServices()
-  const toDraft = (silence: WireSilence) =>
-    draftFromSilence(silence, { now: clock.now(), zone: settings.timeZone.value }, plannedLength)
-  /** The last version of the silence that the user has seen. */
-  const [known, setKnown] = useState(initial)
-  // Whoever recreates a silence is its creator.
-  const [initialDraft] = useState(() => ({
-    ...toDraft(initial),
-    ...(initial.status.state === 'expired' && { creator: settings.creator.value }),
-  }))
-  const draftState = useDraft(initialDraft, [`silence ${initial.id} ${initial.updatedAt}`], known.id)
-  const { data: latest = known, error, refetch } = useLatestSilence(known.id)
-  const isRecreated = known.status.state === 'expired'
-  const scheduleId = scheduleIdOf(known)
-  const isDeleted = isNotFound(error)
-  const replaced = latest.status.state === 'expired' || isDeleted ? undefined : latest
+interface EditSilenceProps {
+  readonly opened: WireSilence
+  readonly planned: PlannedPeriod | undefined
+}
 
-  /** Fetches the silence again, so the form never overwrites a change that the user has not seen. */
-  const beforeSave = async () => {
-    if (isRecreated) return { replaced: undefined }
-    const { data: current = latest, error: currentError } = await refetch()
-    if (isNotFound(currentError)) {
-      return isDeleted
-        ? { replaced: undefined }
-        : { stop: t`The silence was just deleted. Submit again to create a new one.` }
-    }
-    if (currentError !== null) throw currentError
-    if (current.updatedAt !== latest.updatedAt) {
-      return { stop: t`The silence was just changed by someone else. Check the message above, then submit again.` }
-    }
-    return { replaced: current.status.state === 'expired' ? undefined : current }
+/** The version on which a draft is based. It is stored with the draft, so that a reload can tell who changed what. */
+interface Origin {
+  readonly base: WireSilence
+  /** Whether the server no longer has the silence. */
+  readonly isDeleted: boolean
+}
+
+function EditSilence({ opened, planned }: EditSilenceProps) {
+  const { client, clock, settings } = useServices()
+  const name = `silence ${opened.id}`
+  const origin = useStoredEdits<Origin>([`origin of ${name}`])
+  const { base = opened, isDeleted = false } = origin.edits
+  const isRecreated = base.status.state === 'expired' || isDeleted
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the times must not move while the form is open
+  const initial = useMemo(
+    () => ({
+      ...draftFromSilence(base, { now: clock.now(), zone: settings.timeZone.value }, planned),
+      // Whoever recreates a silence is its creator.
+      ...(base.status.state === 'expired' && { creator: settings.creator.value }),
+    }),
+    [base],
+  )
+  const stored = useDraft(initial, [name], base.id)
+  const change = (changed: Partial<SilenceDraft>): void => {
+    origin.change({ base, isDeleted })
+    stored.change(changed)
   }
+  const discard = (): void => {
+    origin.discard()
+    stored.discard()
+  }
+  // The user may go on typing while a request is under way.
+  const current = useRef({ stored, base })
+  useEffect(() => {
+    current.current = { stored, base }
+  })
+  const [notice, setNotice] = useState<string>()
 
+  const catchUp = async (): Promise<string | undefined> => {
+    setNotice(undefined)
+    const latest = await fetchLatestSilence(client, base.id).catch((error: Error) =>
+      isNotFound(error) ? undefined : Promise.reject(error),
+    )
+    if (latest === undefined) {
+      origin.change({ base, isDeleted: true })
+      return t`This silence was deleted. Saving creates a new silence.`
+    }
+    const { stored, base: known } = current.current
+    const hasRunOut = latest.status.state === 'expired' && known.status.state !== 'expired'
+    if (latest.id === known.id && latest.updatedAt <= known.updatedAt && !hasRunOut) return undefined
+    const { draft, note } = mergeDraft(stored.draft, {
+      base: known,
+      latest,
+      now: clock.now(),
+      zone: settings.timeZone.value,
+    })
+    origin.change({ base: latest, isDeleted: false })
+    stored.change(draft)
+    return note
+  }
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a restored draft can be outdated from the beginning
+  useEffect(() => {
+    // If this fails, the server refuses the outdated draft, and the form catches up then.
+    if (origin.edits.base !== undefined) catchUp().then(setNotice, () => undefined)
+  }, [])
+
+  const scheduleId = scheduleIdOf(base)
+  const baseOf = (silence: WirePostableSilence): WireSilence | undefined => {
+    if (!isRecreated) return base
+    // Recreating a cancelled occurrence gives it back to its schedule. Anything else is a new silence.
+    const isDue = planned === undefined ? opened.status.state !== 'expired' : planned.end > clock.now()
+    const isRestored = !isDeleted && wasEndedEarly(base) && isDue && hasSameMatchers(base, silence)
+    return scheduleId !== undefined && isRestored ? base : undefined
+  }
   return (
     <>
       <PageTitle>{isRecreated ? t`Recreate silence` : t`Edit silence`}</PageTitle>
-      <SilenceForm draftState={draftState} replaced={replaced} beforeSave={beforeSave}>
+      <SilenceForm
+        draftState={{ ...stored, change, discard }}
+        replaced={isRecreated ? undefined : base}
+        editing={{ opened: { id: opened.id, isExpired: opened.status.state === 'expired' }, baseOf, catchUp, notice }}
+      >
         {scheduleId !== undefined && (
           <p>
             {t`This form changes only this occurrence. The silence repeats on a schedule:`}{' '}
             <ScheduleLink id={scheduleId} />
           </p>
-        )}
-        {!isRecreated && (latest.updatedAt !== known.updatedAt || isDeleted) && (
-          <EditConflict
-            latest={latest}
-            isDeleted={isDeleted}
-            onLoad={(silence) => {
-              setKnown(silence)
-              draftState.change(toDraft(silence))
-            }}
-            onEditInstead={setKnown}
-          />
         )}
       </SilenceForm>
     </>

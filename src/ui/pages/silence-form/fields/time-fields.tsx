@@ -124,6 +124,9 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
           error={duration.kind === 'until' ? undefined : errors.duration}
         />
       </div>
+      {start === undefined && (duration.kind === 'morning' || duration.kind === 'monday') && inputZone !== zone && (
+        <div className={classes.line}>{zoneField}</div>
+      )}
       {duration.kind === 'until' && (
         <div className={classes.line}>
           <TextField
@@ -152,7 +155,8 @@ function periodSentence(
 ): string {
   if (end === undefined || length === undefined) return ''
   const inZone = zone === 'local' && draft.inputZone !== zone ? ` (${t`local time`})` : ''
-  if (draft.start === undefined)
+  // The server moves a start that is in the past.
+  if (draft.start === undefined || start <= now)
     return t`Ends ${formatShortTime(end, now, zone) + inZone}, in ${formatDuration(length)}.`
   const from = formatDayAndTime(start, now, zone)
   const to = formatShortTime(end, start, zone) + inZone

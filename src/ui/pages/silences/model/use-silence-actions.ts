@@ -2,13 +2,13 @@
 
 import { plural, t } from '@lingui/core/macro'
 import { useMemo } from 'react'
-import { failureText } from '../../../api/failure-text.ts'
+import type { WireSilence } from '../../../../api/v2/schema.ts'
 import { fetchNextOccurrence } from '../../../api/schedule-queries.ts'
-import { type ChangeResult, useChangeSilences, useSetSilences } from '../../../api/silence-mutations.ts'
+import { type ChangeResult, expireSilences, extendSilences } from '../../../api/silence-mutations.ts'
 import { formatShortTime } from '../../../components/time/format-time.ts'
-import type { ToastLink } from '../../../components/toasts/toasts.ts'
 import { type Services, useServices } from '../../../services.tsx'
-import { scheduleIdOf, toPostableSilence } from '../../../silences/wire-silence.ts'
+import { refetchSilences, reportChanges } from '../../../silences/change-reports.ts'
+import { scheduleIdOf } from '../../../silences/wire-silence.ts'
 import { type Extension, extendedEnd, extensionText } from './extension.ts'
 import type { SilenceItem } from './silence-item.ts'
 
@@ -17,86 +17,44 @@ export interface SilenceActions {
   expire(items: readonly SilenceItem[]): Promise<void>
 }
 
-const alreadyExpired = { kind: 'skip', reason: t`already expired` } as const
-
 /** Returns the same object in each rendering, so the memoized lines of the list do not render again. */
 export function useSilenceActions(): SilenceActions {
   const services = useServices()
-  const { mutateAsync: changeSilences } = useChangeSilences()
-  const { mutateAsync: setSilences } = useSetSilences()
-  return useMemo(
-    () => createSilenceActions(services, { changeSilences, setSilences }),
-    [services, changeSilences, setSilences],
-  )
+  return useMemo(() => createSilenceActions(services), [services])
 }
 
-interface SilenceMutations {
-  readonly changeSilences: ReturnType<typeof useChangeSilences>['mutateAsync']
-  readonly setSilences: ReturnType<typeof useSetSilences>['mutateAsync']
-}
-
-function createSilenceActions(
-  { client, clock, settings, toasts }: Services,
-  { changeSilences, setSilences }: SilenceMutations,
-): SilenceActions {
-  const undo = async (results: readonly ChangeResult[]): Promise<void> => {
-    try {
-      await setSilences(results.flatMap((result) => (result.kind === 'changed' ? [result.undo] : [])))
-      toasts.done(t`Undone`)
-    } catch (error) {
-      toasts.failed(t`Undo failed. ${failureText(error)}`)
-    }
-  }
-  const report = (results: readonly ChangeResult[], text: string, link?: ToastLink): void => {
-    const reasons = new Set(results.flatMap((result) => (result.kind === 'skipped' ? [result.reason] : [])))
-    const skipped = results.filter(({ kind }) => kind === 'skipped').length
-    if (results.some(({ kind }) => kind === 'changed')) {
-      const message = skipped === 0 ? text : t`${text} (${skipped} unchanged: ${[...reasons].join(', ')})`
-      toasts.done(message, { label: t`Undo`, run: () => void undo(results) }, link)
-    } else if (skipped > 0) toasts.done(t`Nothing changed: ${[...reasons].join(', ')}`)
-    const failures = results.filter((result) => result.kind === 'failed')
-    const [first] = failures
-    if (first === undefined) return
-    const reason = failureText(first.error)
-    toasts.failed(results.length === 1 ? reason : t`${failures.length} of ${results.length} failed. ${reason}`)
-  }
-
+function createSilenceActions(services: Services): SilenceActions {
+  const { client, clock, settings } = services
+  const timeText = (time: string): string => formatShortTime(Date.parse(time), clock.now(), settings.timeZone.value)
   return {
     extend: async (items, extension) => {
-      const zone = settings.timeZone.value
-      let lastEnd = 0
-      const results = await changeSilences({
-        ids: items.map(({ silence }) => silence.id),
-        decide: (latest) => {
-          if (latest.status.state === 'expired') return alreadyExpired
-          const end = extendedEnd(extension, { endsAt: Date.parse(latest.endsAt), now: clock.now(), zone })
-          if (end === undefined) return { kind: 'skip', reason: t`ends later` }
-          lastEnd = end
-          return { kind: 'update', silence: { ...toPostableSilence(latest), endsAt: new Date(end).toISOString() } }
-        },
-      })
+      const results = await extendSilences(services, silencesOf(items), (endsAt) =>
+        extendedEnd(extension, { endsAt, now: clock.now(), zone: settings.timeZone.value }),
+      )
+      const [only] = results
       const text =
-        items.length === 1
-          ? t`Extended until ${formatShortTime(lastEnd, clock.now(), zone)}`
+        results.length === 1 && only?.kind === 'changed'
+          ? t`Extended until ${timeText(only.after.endsAt)}`
           : t`Extended ${changedText(results)} ${extensionText[extension]}`
-      report(results, text)
+      reportChanges(services, results, { text })
     },
     expire: async (items) => {
-      const results = await changeSilences({
-        ids: items.map(({ silence }) => silence.id),
-        decide: ({ status }) => (status.state === 'expired' ? alreadyExpired : { kind: 'expire' }),
-      })
+      const results = await expireSilences(services, silencesOf(items))
       const text = items.length === 1 ? t`Silence expired` : t`Expired ${changedText(results)}`
-      const next = await fetchNextOccurrence(
-        client,
-        items.flatMap(({ silence }) => scheduleIdOf(silence) ?? []),
-      )
-      if (next === undefined) return report(results, text)
-      const start = formatShortTime(Date.parse(next.startsAt), clock.now(), settings.timeZone.value)
+      const scheduleIds = items.flatMap(({ silence }) => scheduleIdOf(silence) ?? [])
+      // The list does not wait for the schedules.
+      if (scheduleIds.length > 0) refetchSilences(services)
+      const next = await fetchNextOccurrence(client, scheduleIds)
+      if (next === undefined) return reportChanges(services, results, { text })
+      const note = t`The next one is still planned: ${timeText(next.startsAt)}.`
       const link = { label: t`Edit schedule`, href: `#/silences/schedules/${next.scheduleID}` }
-      report(results, t`${text}. The next one is still planned: ${start}.`, link)
+      reportChanges(services, results, { text, note, link })
     },
   }
+}
+
+function silencesOf(items: readonly SilenceItem[]): readonly WireSilence[] {
+  return items.map(({ silence }) => silence)
 }
 
 function changedText(results: readonly ChangeResult[]): string {

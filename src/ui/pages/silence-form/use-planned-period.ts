@@ -1,16 +1,16 @@
-// Finds out how long a silence was meant to last before someone expired it. Only the history still knows.
+// Finds out when a silence was meant to apply before someone expired it. Only the history still knows.
 
 import { useQuery } from '@tanstack/react-query'
 import type { WireSilence } from '../../../api/v2/schema.ts'
 import type { WireHistory } from '../../../features/history/schema.ts'
-import type { Duration } from '../../../model/time/instant.ts'
 import { useServices } from '../../services.tsx'
-import { wasEndedEarly } from './draft.ts'
+import { wasEndedEarly } from '../../silences/wire-silence.ts'
+import type { PlannedPeriod } from './draft.ts'
 
-/** `length` is undefined if the silence has not been ended early, or if the history does not have it. */
-export function usePlannedLength(silence: WireSilence): {
+/** `planned` is undefined if the silence has not been ended early, or if the history does not have it. */
+export function usePlannedPeriod(silence: WireSilence): {
   readonly isLoading: boolean
-  readonly length: Duration | undefined
+  readonly planned: PlannedPeriod | undefined
 } {
   const { client } = useServices()
   const query = new URLSearchParams([
@@ -19,10 +19,13 @@ export function usePlannedLength(silence: WireSilence): {
     ['kind', 'silence changed'],
   ])
   const { data, isLoading } = useQuery({
-    queryKey: ['planned-length', silence.id],
+    queryKey: ['planned-period', silence.id],
     queryFn: ({ signal }) => client.request<WireHistory>(`api/tocsin/v1/history?${query}`, { signal }),
     enabled: wasEndedEarly(silence),
   })
   const { startsAt, endsAt } = data?.entries.find((entry) => entry.silence === silence.id) ?? {}
-  return { isLoading, length: startsAt && endsAt ? Date.parse(endsAt) - Date.parse(startsAt) : undefined }
+  return {
+    isLoading,
+    planned: startsAt && endsAt ? { start: Date.parse(startsAt), end: Date.parse(endsAt) } : undefined,
+  }
 }

@@ -15,6 +15,8 @@ export interface ApiCall {
   readonly method: 'GET' | 'POST' | 'DELETE'
   readonly path: string
   readonly body?: unknown
+  /** Only the server in virtual time gets them. */
+  readonly headers?: Readonly<Record<string, string>>
 }
 
 export interface ApiReply {

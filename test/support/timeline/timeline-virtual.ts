@@ -76,11 +76,14 @@ class VirtualTestbed implements Testbed {
     await this.#clock.advanceTo(this.start + second * 1000 + this.#setBy)
   }
 
-  async call({ method, path, body }: ApiCall): Promise<ApiReply> {
+  async call({ method, path, body, headers = {} }: ApiCall): Promise<ApiReply> {
     const reply = await this.#running.server.inject({
       method,
       url: path,
-      ...(body === undefined ? {} : { payload: JSON.stringify(body), headers: { 'content-type': 'application/json' } }),
+      headers,
+      ...(body === undefined
+        ? {}
+        : { payload: JSON.stringify(body), headers: { ...headers, 'content-type': 'application/json' } }),
     })
     return { status: reply.statusCode, body: reply.body }
   }

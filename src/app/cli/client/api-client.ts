@@ -107,8 +107,9 @@ export class ApiClient implements AsyncDisposable {
     this.#deadline = this.#clock.now() + this.#timeout
   }
 
-  async delete(path: string): Promise<void> {
-    await this.#send({ method: 'DELETE', url: new URL(path, this.#base), headers: this.#headers })
+  /** Returns the body of the response, which is usually empty. */
+  delete(path: string): Promise<string> {
+    return this.#send({ method: 'DELETE', url: new URL(path, this.#base), headers: this.#headers })
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

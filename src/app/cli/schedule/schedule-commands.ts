@@ -4,8 +4,8 @@ import type { WireOccurrence, WirePeriod, WireSchedule, WireSkip } from '../../.
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { type ApiClient, connect } from '../client/api-client.ts'
-import { defineCommand, defineGroup } from '../command.ts'
-import { jsonLine } from '../output/output-format.ts'
+import { defineCommand, defineGroup, type Invocation } from '../command.ts'
+import { jsonLine, localTimes } from '../output/output-format.ts'
 import { printRemark } from '../output/terminal.ts'
 import { matcherMode, readMatcher, userName, wireMatcher, withAlertName } from '../read-arguments.ts'
 import { formatOccurrences, printSchedules } from './format-schedules.ts'
@@ -59,8 +59,17 @@ const update = defineCommand({
   flags: scheduleFlags,
   run: async ({ flags, operands: [id], io }) => {
     await using api = await connect({ flags, io })
-    const saved = await api.post<WireSchedule>(root, withFlags(await getSchedule(api, id), flags), { key: 'id' })
+    // A replica of an earlier release refuses the two lists.
+    const { skipped, edited = [], ...schedule } = await getSchedule(api, id)
+    const saved = await api.post<WireSchedule>(root, withFlags(schedule, flags), { key: 'id' })
     printSchedules([saved], { flags, io })
+    const kept = [...(saved.edited ?? []), ...(saved.leftAlone ?? [])].map(({ startsAt }) => startsAt)
+    for (const { startsAt } of edited.filter((each) => !kept.includes(each.startsAt)))
+      printRemark(
+        io,
+        `The window at ${localTimes(flags)(startsAt)} has lost its edits, because its time or matchers changed.`,
+      )
+    printLeftAlone(saved, io)
     return 0
   },
 })
@@ -117,7 +126,9 @@ const remove = defineCommand({
   flags: {},
   run: async ({ flags, operands: [id], io }) => {
     await using api = await connect({ flags, io })
-    await api.delete(pathOf(id))
+    const body = await api.delete(pathOf(id))
+    // Earlier releases respond without a body.
+    if (body.startsWith('{')) printLeftAlone(JSON.parse(body), io)
     return 0
   },
 })
@@ -127,6 +138,11 @@ export const scheduleCommands = defineGroup({
   summary: 'List, create, change and skip recurring silences.',
   commands: [query, add, update, preview, skip, remove],
 })
+
+function printLeftAlone({ leftAlone = [] }: WireSchedule, io: Invocation['io']): void {
+  for (const { silenceID } of leftAlone)
+    printRemark(io, `The silence ${silenceID} is unchanged, because it is outside the bounds of your role.`)
+}
 
 function pathOf(id: string | undefined): string {
   if (!id) throw new CommandLineError('no schedule ID specified: `tocsin schedule` lists them')

@@ -57,7 +57,7 @@ test('creates a schedule after its preview, skips an occurrence, edits, deletes 
   await expect
     .poll(() => fixture.router.get(schedulesPath))
     .toMatchObject([
-      { cron: '0 22 * * WED,SAT', timeZone: 'Asia/Tokyo', duration: '1h', exceptions: [expect.any(String)] },
+      { cron: '0 22 * * WED,SAT', timeZone: 'Asia/Tokyo', duration: '1h', skipped: [{ state: 'skipped' }] },
     ])
 })
 

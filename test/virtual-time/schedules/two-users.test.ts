@@ -13,6 +13,7 @@ import {
   tokenEntries,
   tokenOf,
 } from '../../support/identity/secured-server.ts'
+import { runCommand } from '../../support/run-command.ts'
 import { backup, schedulesPath } from '../../support/timeline/schedule-timeline.ts'
 
 let server: SecuredServer
@@ -170,4 +171,85 @@ test('restoring a deleted schedule restores all skips, and what was expired or e
   expect([(await restore(deleted)).status, (await restore(deleted)).status]).toEqual([200, 200])
   expect((await read()).skipped).toMatchObject([{ startsAt: at(46 * hour) }, { startsAt: at(22 * hour + 30 * day) }])
   expect(await silences('active')).toMatchObject([{ endsAt: at(26 * hour) }])
+})
+
+describe.each([
+  [
+    'has other matchers',
+    () => edit({ matchers: [...team('db').matchers, { name: 'env', value: 'a', isRegex: false }] }),
+  ],
+  [
+    'was expired and recreated',
+    async () => {
+      const [before] = await silences('active')
+      await send(`DELETE /api/v2/silence/${before?.id}`)
+      return (await send('POST /api/v2/silences', { body: before })).json().silenceID
+    },
+  ],
+])('a silence that %s', (_, replace) => {
+  test('is the silence of its occurrence, also after a save', async () => {
+    const silenceID = await replace()
+    expect((await read()).next[0]).toMatchObject({ state: 'active', silenceID })
+    const [before] = await silences('active')
+    const { next } = (await save({ comment: 'new' })).json()
+    expect(await silences('active')).toMatchObject([
+      { id: next[0].silenceID, matchers: before?.matchers, comment: 'new' },
+    ])
+  })
+
+  test.each([
+    ['a skip', () => skip(22 * hour)],
+    ['a deletion', remove],
+  ])('ends with %s', async (_, change) => {
+    await replace()
+    expect((await change()).status).toBe(200)
+    expect(await silences('active')).toEqual([])
+  })
+})
+
+test('a silence outside the bounds outlasts a skip, saves, a deletion and its Undo, which all say so', async () => {
+  const silenceID = await edit(team('web'))
+  const before = await silences('active')
+  const user = 'dba'
+  const leftAlone = [{ silenceID, startsAt: at(22 * hour) }]
+  expect(await skip(22 * hour, { user })).toMatchObject({ status: 403, text: expect.stringContaining('bounds') })
+  for (const fields of [{ comment: 'new' }, { duration: '2h' }])
+    expect((await save(fields, { user })).json()).toMatchObject({ leftAlone })
+  const deleted = (await remove({ user })).json()
+  expect(deleted).toMatchObject({ leftAlone })
+  await server.restart()
+  await server.clock.advance(2 * minute)
+  expect((await save(deleted, { user, basedOn: deleted.updatedAt })).json()).toMatchObject({ leftAlone })
+  expect((await read()).next[0]).toMatchObject({ silenceID })
+  expect(await silences('active')).toEqual(before)
+  await skip(22 * hour)
+  expect(await silences('active')).toEqual([])
+  await skip(22 * hour, { isSkipped: false })
+  expect(await silences('active')).toMatchObject([team('db')])
+})
+
+test('a silence that is recreated after the deletion of its schedule stays', async () => {
+  const [before] = await silences('active')
+  await remove()
+  await send('POST /api/v2/silences', { body: before })
+  await server.restart()
+  await server.clock.advance(2 * minute)
+  await send(`POST ${schedulesPath}`, { body: { ...backup, cron: '0 3 * * *' } })
+  expect(await silences('active')).toHaveLength(1)
+})
+
+test('the commands say which windows they have left alone, or have reset', async () => {
+  const run = async (user: string, ...words: readonly string[]): Promise<string> => {
+    const file = await server.directory.write('http.yml', `authorization: {credentials: "${tokenOf(user)}"}`)
+    return (await runCommand(['schedule', ...words, `--alertmanager.url=${server.url}`, `--http.config.file=${file}`]))
+      .stderr
+  }
+  await edit({ endsAt: at(26 * hour) })
+  expect(await run('dba', 'update', first.id, '--comment=new')).toBe('')
+  expect(await run('dba', 'update', first.id, '--duration=2h')).toContain('has lost its edits')
+  const id = await edit(team('web'))
+  expect(await run('dba', 'update', first.id, '--duration=3h')).toMatch(
+    new RegExp(`^The silence ${id} is unchanged.*\n$`),
+  )
+  expect(await run('dba', 'delete', first.id)).toContain(`${id} is unchanged`)
 })

@@ -97,6 +97,7 @@ export async function deleteSchedule(context: ChangeContext, id: string): Promis
   const { deps, rights, basedOn } = context
   const { store } = deps.schedules
   if (Number.isNaN(basedOn)) return badVersion
+  await expandedSchedule(deps, id)
   const found = await findChangeable(context, id)
   if (!found.ok) return found.response
   const previous = found.value

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { useNavigate } from '@tanstack/react-router'
-import { type MouseEvent, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { WirePostableSilence } from '../../../api/v2/schema.ts'
 import type { WirePostableSchedule, WireRecurrence, WireSchedule } from '../../../features/schedules/schema.ts'
 import { useScheduleChange, useSchedules } from '../../api/schedule-queries.ts'
@@ -128,21 +128,16 @@ export function ScheduleForm({ edited, initialSilence, initialRecurrence, silenc
     }
   }
   return (
-    <div onClickCapture={ignoreSecondSubmit}>
-      <DraftForm
-        draftState={{ ...draftState, change: withBase(draftState.change) }}
-        buttonText={t`Save schedule`}
-        onSave={onSave}
-        onCancel={leave}
-        renderTimes={() => <RecurrenceFields draft={times} onChange={withBase(storedTimes.change)} />}
-        abovePreview={
-          <OccurrencePreview
-            recurrence={recurrenceOf(times)}
-            skipped={(edited?.latest ?? edited?.base)?.skipped ?? []}
-          />
-        }
-      />
-    </div>
+    <DraftForm
+      draftState={{ ...draftState, change: withBase(draftState.change) }}
+      buttonText={t`Save schedule`}
+      onSave={onSave}
+      onCancel={leave}
+      renderTimes={() => <RecurrenceFields draft={times} onChange={withBase(storedTimes.change)} />}
+      abovePreview={
+        <OccurrencePreview recurrence={recurrenceOf(times)} skipped={(edited?.latest ?? edited?.base)?.skipped ?? []} />
+      }
+    />
   )
 }
 
@@ -153,10 +148,4 @@ function isFrom(sent: WirePostableSilence, stored: WireSchedule): boolean {
     sent.comment === stored.comment &&
     hasSameMatchers(sent, stored)
   )
-}
-
-/** A refusal can arrive between the clicks of a double click, and the second one would confirm it unread. */
-function ignoreSecondSubmit(event: MouseEvent): void {
-  if (event.detail > 1 && event.target instanceof Element && event.target.closest('[type=submit]'))
-    event.preventDefault()
 }

@@ -55,8 +55,8 @@ export interface AlertSources {
   readonly alerts: Pick<AlertStore, 'put' | 'get' | 'all' | 'size' | 'version' | 'subscribe' | 'isRestored'>
   readonly silences: Pick<
     SilenceStore,
-    | 'set'
-    | 'expire'
+    | 'write'
+    | 'expireVersion'
     | 'validate'
     | 'hasExisted'
     | 'rows'

@@ -83,7 +83,7 @@ export function createServices(root: URL): Services {
     connection,
     queries,
     live: new LiveUpdates({ clock, client, connection, queries }),
-    ownWrites: new OwnWrites(),
+    ownWrites: new OwnWrites(clock),
     settings: new Settings(),
     toasts: new Toasts(),
     shortcuts: new Shortcuts(),

@@ -286,7 +286,7 @@ describe('an existing silence', () => {
     const endsAt = new Date(Date.now() + 5 * hour).toISOString()
     await post({ ...(await read(id)), endsAt })
     await button(page).click()
-    const note = page.locator('[data-submit-bar]').getByText(/^This silence was changed meanwhile. End: /)
+    const note = page.locator('[data-submit-bar]').getByText(/^Not saved. This silence was changed meanwhile. End: /)
     await note.waitFor()
     const box = await note.boundingBox()
     expect(box && box.y >= 0 && box.y + box.height <= 667).toBe(true)

@@ -2,12 +2,22 @@
 // names a version that the user has just replaced. That is no conflict with a colleague.
 
 import type { WireSilence } from '../../api/v2/schema.ts'
+import { type Duration, second } from '../../model/time/instant.ts'
+import type { PageClock } from '../page-clock.ts'
+
+/** A request that hangs must not keep the user from expiring its silence. */
+const maxWait: Duration = 10 * second
 
 export class OwnWrites {
   /** What each version of a silence has become. */
   readonly #next = new Map<string, WireSilence>()
   /** The last pending task for each id. */
   readonly #pending = new Map<string, Promise<unknown>>()
+  readonly #clock: Pick<PageClock, 'after'>
+
+  constructor(clock: Pick<PageClock, 'after'>) {
+    this.#clock = clock
+  }
 
   /** Notes that a write of this tab has turned one version into another. */
   record(before: WireSilence, after: WireSilence): void {
@@ -19,9 +29,15 @@ export class OwnWrites {
    * this tab has made of it since.
    */
   inTurn<Result>(seen: WireSilence, task: (current: WireSilence) => Promise<Result>): Promise<Result> {
-    const run = (): Promise<Result> => task(this.#latest(seen))
-    const result = (this.#pending.get(seen.id) ?? Promise.resolve()).then(run, run)
-    this.#pending.set(seen.id, result)
+    const { promise, resolve: release } = Promise.withResolvers<void>()
+    const result = (this.#pending.get(seen.id) ?? Promise.resolve()).then(() => {
+      const cancel = this.#clock.after(maxWait, release)
+      return task(this.#latest(seen)).finally(() => {
+        cancel()
+        release()
+      })
+    })
+    this.#pending.set(seen.id, promise)
     return result
   }
 

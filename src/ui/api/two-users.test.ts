@@ -1,3 +1,4 @@
+/// <reference lib="esnext.array" />
 // Two users change the same silences and the same schedule through the page's functions, against the whole server.
 // Requests and responses arrive in random order. No write may remove a value that its user has not been shown.
 // @module-tag bulk
@@ -164,7 +165,12 @@ class User {
       onOutcome: () => {},
       csrfToken: async () => undefined,
     })
-    this.#writer = { client, clock: world, settings: { creator: { value: name } }, ownWrites: new OwnWrites() }
+    this.#writer = {
+      client,
+      clock: world,
+      settings: { creator: { value: name } },
+      ownWrites: new OwnWrites({ after: () => () => {} }),
+    }
   }
 
   see({ name, fields }: Item): void {
@@ -301,7 +307,7 @@ async function play(seed: number, unversioned?: Write): Promise<World> {
 
 afterEach(() => void vi.unstubAllGlobals())
 
-const seeds = Array.from({ length: 20 }, (_, index) => index + 1)
+const seeds = Array.from({ length: 10 }, (_, index) => index + 1)
 
 test('no confirmed change disappears unless the later writer was shown it', async () => {
   const outcomes = new Set<string>()

@@ -76,7 +76,9 @@ export function SilenceForm({ draftState, replaced, editing, children }: Silence
       if (editing === undefined || !(isOutdated(error) || isDeleted)) throw error
       change({ unconfirmed })
       // A replica that lags may not have the newer version yet.
-      return (await editing.catchUp()) ?? t`This silence was changed meanwhile. Save again to see what has changed.`
+      const note =
+        (await editing.catchUp()) ?? t`This silence was changed meanwhile. Save again to see what has changed.`
+      return t`Not saved. ${note}`
     }
   }
   const onCancel = (): void => {

@@ -125,7 +125,7 @@ function Actions({ item, state }: { readonly item: SilenceItem; readonly state: 
       <Link className={buttonClass()} to="/silences/$silenceId/edit" params={{ silenceId: item.silence.id }}>
         {isLive ? t`Edit` : t`Recreate`}
       </Link>
-      {isLive && <Button onClick={() => void expire([item])}>{t`Expire now`}</Button>}
+      {isLive && <Button onClick={({ detail }) => detail < 2 && void expire([item])}>{t`Expire now`}</Button>}
     </>
   )
 }

@@ -368,7 +368,7 @@ export class SilenceStore {
     return input.basedOn === undefined ? this.#create(silence, previous, { now, by }) : outdated
   }
 
-  /** Recognizes a request that has been carried out before. If it has replaced the silence, the result has another id. */
+  /** Recognizes a request that was carried out before. If that replaced the silence, the result has another id. */
   #findRepeated(previous: Silence, draft: SilenceDraft, now: Instant): Written | undefined {
     const isReplaced = silenceState(previous, now) === 'expired'
     const silence = this.#findLive(

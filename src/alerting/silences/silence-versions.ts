@@ -14,7 +14,7 @@ export function isNewerThan({ updatedAt }: Silence, basedOn: Instant | undefined
   return basedOn !== undefined && Date.parse(updatedAt.text) > basedOn
 }
 
-/** Whether a silence already is what saving the draft would make of it. The server moves a start that is in the past. */
+/** Whether a silence already is what saving the draft would make of it. The server moves a past start. */
 export function hasContentOf(silence: Silence, draft: SilenceDraft, now: Instant): boolean {
   return (
     silence.endsAt.at === draft.endsAt.at &&

@@ -195,7 +195,7 @@ test('a header says once what the rows share, acts on them, and a wider silence 
     .click()
   await page.getByLabel('Your name').fill('storage')
   await page.keyboard.press('Enter')
-  await page.getByText('Acknowledged 3 alerts.').waitFor()
+  await page.getByText('Acknowledged 3 alerts (').waitFor()
   await link('Silence 3').first().click()
   expect(await submit().innerText()).toBe('Silence 3 alerts for 1 h')
   await page.getByRole('button', { name: /^Remove cluster=/ }).click()

@@ -172,13 +172,14 @@ export class AcknowledgementStore {
   /**
    * Ends the acknowledgement of an alert at someone's request, and whatever would acknowledge it again.
    * @param author the authenticated user
+   * @param basedOn an acknowledgement of the alert's group stays if it was made after this time
    */
-  async end(fingerprint: Fingerprint, author?: string): RecordWrite {
+  async end(fingerprint: Fingerprint, author?: string, basedOn?: Instant): RecordWrite {
     const alert = this.#options.alerts.find(fingerprint)
     const { createdAt } = this.#records.get(fingerprint) ?? {}
     if (createdAt !== undefined)
       void this.#withdrawn.set(fingerprint, createdAt, { expiresAt: this.#options.clock.now() + tombstoneAge })
-    const writes = [...(alert ? this.#standing.end(alert.labels) : []), this.#delete(fingerprint, author)]
+    const writes = [...(alert ? this.#standing.end(alert.labels, basedOn) : []), this.#delete(fingerprint, author)]
     return (await Promise.all(writes)).find(Boolean)
   }
 

@@ -104,10 +104,11 @@ export class StandingAcknowledgements {
     return group !== undefined && covers(group, labels)
   }
 
-  /** Ends whatever would cover this alert. */
-  end(labels: LabelSet): readonly RecordWrite[] {
+  /** Ends whatever would cover this alert, except answers that were given after `basedOn`. */
+  end(labels: LabelSet, basedOn: Instant = Number.POSITIVE_INFINITY): readonly RecordWrite[] {
     const ids = [labels.fingerprint, ...(this.coversGroupsOf(labels) ? [this.#groupsId(labels)] : [])]
-    return ids.map((id) => this.#records.delete(id))
+    const isNewer = (id: string): boolean => (this.#records.get(id)?.answer.createdAt ?? 0) > basedOn
+    return ids.filter((id) => !isNewer(id)).map((id) => this.#records.delete(id))
   }
 
   #set(id: string, standing: Standing): RecordWrite {

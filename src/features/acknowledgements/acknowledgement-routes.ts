@@ -16,6 +16,7 @@ import type { Acknowledgement } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import { readVersionHeader, versionHeader } from '../../model/version-header.ts'
 import type { Services } from '../feature.ts'
 import { parseAcknowledgement } from './posted-acknowledgement.ts'
 import { WireAcknowledgement, WirePostableAcknowledgement } from './schema.ts'
@@ -26,6 +27,8 @@ interface Needs extends Pick<Services, 'clock' | 'scheduler' | 'alerts'> {
   /** Notifies receivers that alerts were acknowledged. Never rejects. */
   announce(alerts: readonly Alert[], input: AcknowledgementInput): Promise<unknown>
 }
+
+const badVersion = `${versionHeader} must be a time such as 2026-01-31T12:00:00Z`
 
 export function acknowledgementRoutes(
   store: AcknowledgementStore,
@@ -38,6 +41,19 @@ export function acknowledgementRoutes(
   }
   const known = (wanted: readonly string[]): readonly Alert[] =>
     [...new Set(wanted)].flatMap((each) => alerts.get(each) ?? [])
+  const acknowledgementsOf = (some: readonly Alert[]): readonly WireAcknowledgement[] =>
+    some.flatMap(({ labels }) => {
+      const acknowledgement = store.find(labels.fingerprint)
+      return acknowledgement === undefined ? [] : wireAcknowledgement(labels, acknowledgement, store)
+    })
+  /** Separates the alerts that a request may change from the acknowledgements that its client has not seen. */
+  const divide = (named: readonly Alert[], isKept: (stored: Acknowledgement) => boolean) => {
+    const { changed = [], kept = [] } = Object.groupBy(named, ({ labels }) => {
+      const stored = store.find(labels.fingerprint)
+      return stored !== undefined && isKept(stored) ? 'kept' : 'changed'
+    })
+    return { changed, kept: acknowledgementsOf(kept).map((each) => ({ ...each, kept: true })) }
+  }
   return [
     defineRoute({
       method: 'GET',
@@ -58,8 +74,13 @@ export function acknowledgementRoutes(
       permission: 'silence',
       summary: 'Acknowledge firing alerts',
       body: WirePostableAcknowledgement,
-      responses: { 200: { description: 'The new acknowledgements', schema: w.list(WireAcknowledgement) }, ...refusals },
-      async handle({ body, caller }) {
+      responses: {
+        200: { description: 'The new acknowledgements, and those that were kept', schema: w.list(WireAcknowledgement) },
+        ...refusals,
+      },
+      async handle({ body, caller, headers }) {
+        const basedOn = readVersionHeader(headers[versionHeader]) ?? Number.POSITIVE_INFINITY
+        if (Number.isNaN(basedOn)) return errorResponse(400, badVersion)
         const now = clock.now()
         const input = parseAcknowledgement(body, {
           caller,
@@ -72,21 +93,26 @@ export function acknowledgementRoutes(
           return errorResponse(400, 'only firing alerts can be acknowledged, and these are resolved or unknown')
         const outside = checkBounds(firing, caller, 'acknowledge')
         if (outside !== undefined) return outside
-        // A change of only the end is not announced, nor is the removal of a note.
         const { createdBy, comment } = input.value
-        const taken = firing.filter(({ labels }) => {
+        // A request that is repeated after a lost response finds its own acknowledgement, which is no conflict.
+        const { changed, kept } = divide(
+          firing,
+          (stored) =>
+            stored.createdAt > basedOn && (stored.createdBy !== createdBy || !['', comment].includes(stored.comment)),
+        )
+        // A change of only the end is not announced, nor is the removal of a note.
+        const taken = changed.filter(({ labels }) => {
           const before = store.find(labels.fingerprint)
           return before?.createdBy !== createdBy || (comment !== '' && comment !== before.comment)
         })
         const boundLabels = [...new Set(caller?.grant.bounds?.flat().map(({ name }) => name))]
         const cover = body.group ? { boundLabels } : undefined
-        const [error] = await Promise.all([store.acknowledge(firing, input.value, cover), announce(taken, input.value)])
+        const [error] = await Promise.all([
+          store.acknowledge(changed, input.value, cover),
+          announce(taken, input.value),
+        ])
         if (error !== undefined) return notOnDisk(error)
-        const made = firing.flatMap(({ labels }) => {
-          const acknowledgement = store.find(labels.fingerprint)
-          return acknowledgement === undefined ? [] : wireAcknowledgement(labels, acknowledgement, store)
-        })
-        return { json: made }
+        return { json: [...acknowledgementsOf(changed), ...kept] }
       },
     }),
     defineRoute({
@@ -95,14 +121,24 @@ export function acknowledgementRoutes(
       permission: 'silence',
       summary: 'Remove acknowledgements. It is no error if an alert has none',
       query: { fingerprint: w.about(fingerprints, 'The fingerprint of an alert.') },
-      responses: { 200: { description: 'The alerts are not acknowledged any more' }, ...refusals },
-      async handle({ query, caller }) {
+      responses: {
+        200: {
+          description: 'The acknowledgements that were kept. Without any, the body is empty',
+          schema: w.list(WireAcknowledgement),
+        },
+        ...refusals,
+      },
+      async handle({ query, caller, headers }) {
+        const basedOn = readVersionHeader(headers[versionHeader]) ?? Number.POSITIVE_INFINITY
+        if (Number.isNaN(basedOn)) return errorResponse(400, badVersion)
         const named = known(query.fingerprint)
         const outside = checkBounds(named, caller, 'acknowledge')
         if (outside !== undefined) return outside
-        const writes = named.map(({ labels }) => store.end(labels.fingerprint, caller?.identity?.name))
+        const { changed, kept } = divide(named, ({ createdAt }) => createdAt > basedOn)
+        const writes = changed.map(({ labels }) => store.end(labels.fingerprint, caller?.identity?.name, basedOn))
         const error = (await Promise.all(writes)).find(Boolean)
-        return error === undefined ? emptyResponse : notOnDisk(error)
+        if (error !== undefined) return notOnDisk(error)
+        return kept.length === 0 ? emptyResponse : { json: kept }
       },
     }),
   ]

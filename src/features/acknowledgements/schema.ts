@@ -14,6 +14,7 @@ export const WireAcknowledgement = w.component('Acknowledgement', 'Says that som
   createdAt: w.text,
   endsAt: w.optional(w.time, 'Absent if it lasts until the alert resolves.'),
   group: w.optional(w.boolean, 'Present if the alerts that join its group are acknowledged too.'),
+  kept: w.optional(w.boolean, 'Present in the response to a change that has left it alone, because it is newer than the time in `X-Tocsin-Based-On`.'),
 })
 export type WireAcknowledgement = w.Json<typeof WireAcknowledgement>
 

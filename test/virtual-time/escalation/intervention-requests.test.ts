@@ -74,6 +74,28 @@ test.each([
   })
 })
 
+test.each([
+  ['a colleague who has not seen it', 'root', '2000-01-01T00:00:00Z', { createdBy: 'dba', kept: true }],
+  ['a colleague who has seen it', 'root', '2999-01-01T00:00:00Z', { createdBy: 'root' }],
+  ['a client that names no version', 'root', undefined, { createdBy: 'root' }],
+  ['its author, who repeats the request', 'dba', '2000-01-01T00:00:00Z', { createdBy: 'dba' }],
+])('an acknowledgement is posted again by %s', async (_name, user, version, expected) => {
+  await server.send(`POST ${path}`, as('dba'), valid)
+  const headers = { ...as(user), ...(version && { 'x-tocsin-based-on': version }) }
+  const [{ createdBy, kept }] = (await server.send(`POST ${path}`, headers, valid)).json()
+  expect({ createdBy, kept }).toEqual(expected)
+})
+
+test('a removal keeps an acknowledgement that is newer than its version', async () => {
+  const [{ createdAt }] = (await server.send(`POST ${path}`, as('dba'), valid)).json()
+  const remove = (version: string) =>
+    server.send(`DELETE ${path}?fingerprint=${own}`, { ...as('root'), 'x-tocsin-based-on': version })
+  expect((await remove('soon')).status).toBe(400)
+  expect((await remove('2000-01-01T00:00:00Z')).json()).toMatchObject([{ createdBy: 'dba', kept: true }])
+  expect(await remove(createdAt)).toMatchObject({ status: 200, text: '' })
+  expect((await server.send(`GET ${path}`, as('root'))).json()).toEqual([])
+})
+
 test('a silencer cannot remove an acknowledgement outside its bounds', async () => {
   expect((await server.send(`DELETE ${path}?fingerprint=${foreign}`, as('dba'))).status).toBe(403)
 })

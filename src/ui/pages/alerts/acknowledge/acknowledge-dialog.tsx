@@ -11,21 +11,27 @@ import { FieldError } from '../../../components/field/field-error.tsx'
 import { TextField } from '../../../components/field/text-field.tsx'
 import { useIdentity } from '../../../identity/use-identity.ts'
 import { useServices } from '../../../services.tsx'
+import { authorsText, keptText } from './acknowledgement-texts.ts'
 import { endAfter, useDurationChoices } from './durations.ts'
 import { GroupChoice, useExtent } from './group-choice.tsx'
-import { useAcknowledgementChanges, useAcknowledgements } from './use-acknowledgements.ts'
+import { type SeenAcknowledgements, useAcknowledgementChanges } from './use-acknowledgements.ts'
 
-interface AcknowledgeDialogProps {
+/** What the dialog was opened for. It does not follow later changes, so that the server can tell what the user saw. */
+export interface ChosenAlerts extends SeenAcknowledgements {
   readonly fingerprints: readonly string[]
   /** Why the server has refused an acknowledgement without a note. */
   readonly refusal?: string
+}
+
+interface AcknowledgeDialogProps extends ChosenAlerts {
   readonly onClose: () => void
 }
 
-export function AcknowledgeDialog({ fingerprints, refusal, onClose }: AcknowledgeDialogProps) {
+export function AcknowledgeDialog(props: AcknowledgeDialogProps) {
+  const { fingerprints, replaced = [], skipped = [], refusal, onClose } = props
   const { settings, clock } = useServices()
   const identityName = useIdentity()?.name
-  const existing = useAcknowledgements()?.get(fingerprints[0] ?? '')
+  const [existing] = replaced
   const [name, setName] = useState(settings.creator.value)
   const [comment, setComment] = useState(existing?.comment ?? '')
   const extent = useExtent({
@@ -35,10 +41,19 @@ export function AcknowledgeDialog({ fingerprints, refusal, onClose }: Acknowledg
   const { duration, setDuration, group } = extent
   const { mutate, error, isPending } = useMutation({ mutationFn: useAcknowledgementChanges().save, onSuccess: onClose })
   const createdBy = identityName ?? name.trim()
+  const authors = authorsText(replaced.filter((each) => each.createdBy !== createdBy))
   const submit = (): void => {
     const endsAt = duration === 'unchanged' ? existing?.endsAt : endAfter(duration, clock.now())
     settings.creator.set(createdBy)
-    mutate({ fingerprints, createdBy, comment: comment.trim(), ...(endsAt && { endsAt }), ...(group && { group }) })
+    mutate({
+      fingerprints,
+      createdBy,
+      comment: comment.trim(),
+      replaced,
+      skipped,
+      ...(endsAt && { endsAt }),
+      ...(group && { group }),
+    })
   }
   const choices = [
     ...(existing?.endsAt === undefined ? [] : [{ value: 'unchanged', text: t`As before` }]),
@@ -54,6 +69,8 @@ export function AcknowledgeDialog({ fingerprints, refusal, onClose }: Acknowledg
       onSubmit={submit}
       onClose={onClose}
     >
+      {authors !== '' && <strong>{t`This replaces the acknowledgement by ${authors}.`}</strong>}
+      {skipped.length > 0 && <span>{keptText(skipped)}</span>}
       {identityName === undefined && (
         <TextField label={t`Your name`} value={name} onChange={setName} autoFocus={name === ''} />
       )}

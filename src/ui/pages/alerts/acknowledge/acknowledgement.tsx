@@ -45,7 +45,7 @@ export function AcknowledgementNote({ fingerprint }: { readonly fingerprint: str
 }
 
 export function AcknowledgementButtons({ fingerprint }: { readonly fingerprint: string }) {
-  const isAcknowledged = useAcknowledgements()?.has(fingerprint) === true
+  const acknowledgement = useAcknowledgements()?.get(fingerprint)
   const { acknowledge, dialog } = useAcknowledge()
   const { remove } = useAcknowledgementChanges()
   const onRequest = useEscalations()?.get(fingerprint)?.onRequest ?? []
@@ -53,10 +53,10 @@ export function AcknowledgementButtons({ fingerprint }: { readonly fingerprint: 
   return (
     <>
       <Button variant="text" onClick={() => acknowledge([fingerprint], true)}>
-        {isAcknowledged ? t`Change acknowledgement` : t`Acknowledge with a note`}
+        {acknowledgement ? t`Change acknowledgement` : t`Acknowledge with a note`}
       </Button>
-      {isAcknowledged && (
-        <Button variant="text" onClick={() => remove([fingerprint])}>{t`Remove acknowledgement`}</Button>
+      {acknowledgement && (
+        <Button variant="text" onClick={() => remove([acknowledgement])}>{t`Remove acknowledgement`}</Button>
       )}
       <EscalateButton variant="text" alerts={{ fingerprints: [fingerprint] }} onRequest={onRequest} />
       {dialog}

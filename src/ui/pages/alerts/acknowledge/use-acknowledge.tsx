@@ -1,10 +1,11 @@
 // Acknowledges alerts with one key or click. A dialog opens only if that is not enough.
 
-import { type ReactNode, Suspense, useState } from 'react'
+import { type ReactNode, Suspense, useRef, useState } from 'react'
 import { breaksPolicy, failureText } from '../../../api/failure-text.ts'
 import { useIdentity } from '../../../identity/use-identity.ts'
 import { lazyPart } from '../../../loading/lazy-part.ts'
 import { useServices } from '../../../services.tsx'
+import type { ChosenAlerts } from './acknowledge-dialog.tsx'
 import { useAcknowledgementChanges, useAcknowledgements } from './use-acknowledgements.ts'
 
 const AcknowledgeDialog = lazyPart(async () => (await import('./acknowledge-dialog.tsx')).AcknowledgeDialog)
@@ -18,17 +19,33 @@ export function useAcknowledge(): { readonly acknowledge: Acknowledge; readonly 
   const identity = useIdentity()
   const known = useAcknowledgements()
   const { save } = useAcknowledgementChanges()
-  const [open, setOpen] = useState<{ readonly fingerprints: readonly string[]; readonly refusal?: string }>()
+  const [open, setOpen] = useState<ChosenAlerts>()
+  /** The alerts of the requests that have no response yet. A double click would send them twice. */
+  const pending = useRef(new Set<string>())
   const acknowledge: Acknowledge = (selected, hasDialog = false) => {
     if (selected.length === 0) return
     const createdBy = identity?.name ?? settings.creator.value
-    // A single key must not replace the note of someone else.
+    const seen = selected.flatMap((each) => known?.get(each) ?? [])
+    const others = seen.filter((each) => each.createdBy !== createdBy)
+    // Only someone who chooses nothing but the alerts of colleagues means to take them over.
+    const skipped = others.length < selected.length ? others : []
+    const replaced = skipped.length === 0 ? seen : seen.filter((each) => each.createdBy === createdBy)
     const fingerprints = selected.filter((each) => !known?.has(each))
-    if (hasDialog || createdBy === '' || fingerprints.length === 0) return setOpen({ fingerprints: selected })
-    save({ fingerprints, createdBy }).catch((error) => {
-      if (breaksPolicy(error)) setOpen({ fingerprints, refusal: failureText(error) })
-      else toasts.failed(failureText(error))
-    })
+    if (hasDialog || createdBy === '' || fingerprints.length === 0)
+      return setOpen({
+        fingerprints: [...replaced.map((each) => each.fingerprint), ...fingerprints],
+        replaced,
+        skipped,
+      })
+    const key = fingerprints.join()
+    if (pending.current.has(key)) return
+    pending.current.add(key)
+    save({ fingerprints, createdBy, skipped })
+      .catch((error) => {
+        if (breaksPolicy(error)) setOpen({ fingerprints, skipped, refusal: failureText(error) })
+        else toasts.failed(failureText(error))
+      })
+      .finally(() => pending.current.delete(key))
   }
   return {
     acknowledge,

@@ -1,12 +1,13 @@
 // Reads and changes the acknowledgements on the server.
 
-import { plural, t } from '@lingui/core/macro'
+import { t } from '@lingui/core/macro'
 import { useQuery } from '@tanstack/react-query'
 import type { WireAcknowledgement, WirePostableAcknowledgement } from '../../../../features/acknowledgements/schema.ts'
 import { minute } from '../../../../model/time/instant.ts'
 import { failureText } from '../../../api/failure-text.ts'
 import type { QueryName } from '../../../api/query-names.ts'
 import { useServices } from '../../../services.tsx'
+import { alertsText, keptText } from './acknowledgement-texts.ts'
 
 const path = 'api/tocsin/v1/acknowledgements'
 
@@ -27,35 +28,70 @@ export function useAcknowledgements(): ReadonlyMap<string, WireAcknowledgement> 
   }).data
 }
 
-/**
- * Returns functions that make a change, and confirm it with a toast. `save` rejects with an ApiError, and `remove`
- * reports its own failure.
- */
-export function useAcknowledgementChanges() {
+/** The acknowledgements that the chosen alerts had when the user chose them. */
+export interface SeenAcknowledgements {
+  /** Those that the user means to change. The server keeps any that is newer. */
+  readonly replaced?: readonly WireAcknowledgement[]
+  /** Those of colleagues, whose alerts the page has left out of the request. */
+  readonly skipped?: readonly WireAcknowledgement[]
+}
+
+interface AcknowledgementChanges {
+  /** Rejects with an ApiError. */
+  save(change: WirePostableAcknowledgement & SeenAcknowledgements): Promise<void>
+  /** Reports its own failure. */
+  remove(acknowledgements: readonly WireAcknowledgement[]): void
+}
+
+/** The version of an alert without an acknowledgement. Every acknowledgement is newer. */
+const noVersion = '1970-01-01T00:00:00.000Z'
+
+type Send = (batch: readonly string[], basedOn: string) => Promise<readonly WireAcknowledgement[] | undefined>
+
+/** Returns functions that make a change, and confirm it with a toast. */
+export function useAcknowledgementChanges(): AcknowledgementChanges {
   const { client, queries, toasts } = useServices()
-  const inBatches = async (fingerprints: readonly string[], send: (batch: readonly string[]) => Promise<void>) => {
-    for (let start = 0; start < fingerprints.length; start += batchSize)
-      await send(fingerprints.slice(start, start + batchSize))
-    for (const name of ['acknowledgements', 'explanations', 'linked-group'] satisfies QueryName[])
-      void queries.invalidateQueries({ queryKey: [name] })
+  const inBatches = async (fingerprints: readonly string[], seen: readonly WireAcknowledgement[], send: Send) => {
+    // The user has seen them all at one moment, so any later change is newer than the newest of them.
+    const basedOn =
+      seen
+        .map(({ createdAt }) => createdAt)
+        .sort()
+        .at(-1) ?? noVersion
+    const results: WireAcknowledgement[] = []
+    try {
+      for (let start = 0; start < fingerprints.length; start += batchSize)
+        results.push(...((await send(fingerprints.slice(start, start + batchSize), basedOn)) ?? []))
+    } finally {
+      for (const name of ['acknowledgements', 'explanations', 'linked-group'] satisfies QueryName[])
+        void queries.invalidateQueries({ queryKey: [name] })
+    }
+    return results
   }
-  const remove = (fingerprints: readonly string[]): void => {
+  const remove: AcknowledgementChanges['remove'] = (seen) => {
     const query = (batch: readonly string[]) => new URLSearchParams(batch.map((each) => ['fingerprint', each]))
-    inBatches(fingerprints, (batch) => client.request(`${path}?${query(batch)}`, { method: 'DELETE' })).then(
-      () => toasts.done(t`Reminders will resume.`),
+    const send: Send = (batch, basedOn) => client.request(`${path}?${query(batch)}`, { method: 'DELETE', basedOn })
+    inBatches([...byFingerprint(seen).keys()], seen, send).then(
+      (kept) => {
+        const remaining = byFingerprint(kept)
+        const removed = seen.filter(({ fingerprint }) => !remaining.has(fingerprint))
+        if (removed.length === 0) return toasts.failed(keptText(kept))
+        const alerts = alertsText(removed)
+        toasts.done(`${t`Reminders will resume for ${alerts}.`} ${keptText(kept)}`.trim())
+      },
       (error) => toasts.failed(failureText(error)),
     )
   }
-  const save = async (body: WirePostableAcknowledgement): Promise<void> => {
-    const known = byFingerprint(queries.getQueryData(['acknowledgements' satisfies QueryName]) ?? [])
-    let count = 0
-    await inBatches(body.fingerprints, async (fingerprints) => {
-      count += (await client.request<readonly unknown[]>(path, { method: 'POST', body: { ...body, fingerprints } }))
-        .length
-    })
-    const isNew = !body.fingerprints.some((each) => known.has(each))
-    const undo = isNew ? { label: t`Undo`, run: () => remove(body.fingerprints) } : undefined
-    toasts.done(plural(count, { one: 'Acknowledged # alert.', other: 'Acknowledged # alerts.' }), undo)
+  const save: AcknowledgementChanges['save'] = async ({ replaced = [], skipped = [], ...body }) => {
+    const results = await inBatches(body.fingerprints, replaced, (fingerprints, basedOn) =>
+      client.request(path, { method: 'POST', body: { ...body, fingerprints }, basedOn }),
+    )
+    const made = results.filter(({ kept }) => !kept)
+    const leftOut = keptText([...results.filter(({ kept }) => kept), ...skipped])
+    if (made.length === 0 && leftOut !== '') return toasts.failed(leftOut)
+    const undo = replaced.length === 0 ? { label: t`Undo`, run: () => remove(made) } : undefined
+    const alerts = alertsText(made)
+    toasts.done(`${t`Acknowledged ${alerts}.`} ${leftOut}`.trim(), undo)
   }
   return { save, remove }
 }

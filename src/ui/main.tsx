@@ -10,6 +10,7 @@ import { StrictMode } from 'react'
 import { I18nProvider } from 'react-aria-components'
 import { createRoot } from 'react-dom/client'
 import { prefetchGroups } from './api/queries.ts'
+import { guardDoubleClicks } from './components/button/double-click-guard.ts'
 import { language } from './i18n/language.ts'
 import { createPageRouter } from './router.tsx'
 import { createServices, ServicesProvider } from './services.tsx'
@@ -18,6 +19,8 @@ import { applyTheme } from './theme/theme.ts'
 const services = createServices(new URL('.', location.href))
 // Vite emits this event for every dynamic import that fails.
 addEventListener('vite:preloadError', () => services.isPartMissing.set(true))
+addEventListener('storage', () => services.settings.refresh())
+guardDoubleClicks()
 prefetchGroups(services)
 const router = createPageRouter()
 applyTheme(services.settings.theme)

@@ -137,3 +137,32 @@ test('tickets in the comment of a silence are links', async () => {
   const link = opened.page.getByRole('link', { name: 'OPS-412' })
   expect(await link.getAttribute('href')).toBe('https://tracker.example/OPS-412')
 })
+
+test('two tabs keep the views of each other, and an import asks before it replaces one', async () => {
+  await using opened = await fixture.open('/alerts?order=name')
+  const { page } = opened
+  const second = await page.context().newPage()
+  await second.goto(`${fixture.router.url}/#/alerts?order=oldest`)
+  const stored = async (): Promise<readonly string[]> =>
+    JSON.parse(await page.evaluate(() => localStorage['tocsin-views'])).views.map(
+      ({ name, order }: Record<string, string>) => `${name} ${order}`,
+    )
+  for (const tab of [page, second]) await chooseInView(tab, 'Save or delete')
+  for (const [index, tab] of [page, second].entries()) {
+    await tab.getByRole('textbox').fill(`Tab${index}`)
+    await tab.keyboard.press('Enter')
+    await tab.getByText(`Saved the view Tab${index}`).waitFor()
+  }
+  await expect.poll(stored).toEqual(['Tab0 name', 'Tab1 oldest'])
+
+  await chooseInView(page, 'Save or delete')
+  await page.getByRole('button', { name: 'Delete Tab1' }).waitFor()
+  const imported = ['Tab0', 'Tab1', 'New'].map((name) => ({ name, order: 'newest' }))
+  const buffer = Buffer.from(JSON.stringify({ views: imported }))
+  await page.locator('input[type=file]').setInputFiles({ name: 'views.json', mimeType: 'application/json', buffer })
+  await expect.poll(stored).toEqual(['Tab0 name', 'Tab1 oldest', 'New newest'])
+  const question = (name: string) => page.getByRole('alert').filter({ hasText: `different view named ${name}` })
+  await question('Tab1').getByRole('button', { name: 'Replace' }).click()
+  await question('Tab0').getByRole('button', { name: 'Keep mine' }).press('Enter')
+  expect(await stored()).toEqual(['Tab0 name', 'Tab1 newest', 'New newest'])
+})

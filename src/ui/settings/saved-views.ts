@@ -11,6 +11,11 @@ export function formatViews(views: readonly WireView[]): string {
   return JSON.stringify(file, undefined, 2)
 }
 
+/** Returns the views with these added. One with the name of an existing view takes its place. */
+export function withViews(views: readonly WireView[], added: readonly WireView[]): readonly WireView[] {
+  return [...new Map([...views, ...added].map((view) => [view.name, view])).values()]
+}
+
 /** @throws an Error with a message for the user, if the text is not a list of views */
 export function parseViews(text: string): readonly WireView[] {
   const file = parseJson(text)

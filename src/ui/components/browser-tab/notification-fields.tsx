@@ -26,7 +26,9 @@ export function NotificationFields() {
   const current = notificationsOf(all, name)
   const [permission, setPermission] = useState(() => ('Notification' in window ? Notification.permission : 'denied'))
   const change = (changed: Partial<NotificationSettings>): void =>
-    settings.notifications.set(new Map(all).set(name ?? '', { ...current, ...changed }))
+    settings.notifications.update((latest) =>
+      new Map(latest).set(name ?? '', { ...notificationsOf(latest, name), ...changed }),
+    )
   const enable = async (isEnabled: boolean): Promise<void> => {
     change({ isEnabled })
     if (isEnabled && 'Notification' in window) setPermission(await Notification.requestPermission())

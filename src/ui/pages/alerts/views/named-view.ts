@@ -42,6 +42,11 @@ export function findCurrentView(views: readonly WireView[], current: AlertsView)
   return current.search !== '' ? undefined : views.find((view) => keyOf(view) === key)
 }
 
+/** Whether saving a view would replace one that has its name and shows something else. */
+export function replacesAnother(views: readonly WireView[], view: WireView): boolean {
+  return views.some((each) => each.name === view.name && keyOf(each) !== keyOf(view))
+}
+
 /**
  * Returns a text that is equal for two views that show the same. Uses the matchers as text, because parsing them may
  * need the regular expression engine, which is loaded only on demand.

@@ -2,14 +2,15 @@
 
 import { t } from '@lingui/core/macro'
 import { type FormEvent, useState } from 'react'
+import type { WireView } from '../../../../api/tocsin/views-schema.ts'
 import { Button, buttonClass } from '../../../components/button/button.tsx'
 import { Dialog } from '../../../components/dialog/dialog.tsx'
 import { TextField } from '../../../components/field/text-field.tsx'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'
-import { formatViews, parseViews } from '../../../settings/saved-views.ts'
+import { formatViews, parseViews, withViews } from '../../../settings/saved-views.ts'
 import type { AlertsView } from '../alerts-view.ts'
-import { toNamedView } from './named-view.ts'
+import { replacesAnother, toNamedView } from './named-view.ts'
 import classes from './views-dialog.module.css'
 
 interface ViewsDialogProps {
@@ -21,21 +22,33 @@ export function ViewsDialog({ view, onClose }: ViewsDialogProps) {
   const { settings, toasts } = useServices()
   const views = useObservable(settings.views)
   const [name, setName] = useState('')
+  /** The imported views that wait for the user's decision, because their names are taken. */
+  const [conflicts, setConflicts] = useState<readonly WireView[]>([])
   const isKnown = views.some((each) => each.name === name.trim())
 
+  const add = (added: readonly WireView[]): void => settings.views.update((latest) => withViews(latest, added))
+  const decide = (imported: WireView, isReplacing: boolean): void => {
+    if (isReplacing) add([imported])
+    setConflicts(conflicts.filter((each) => each !== imported))
+  }
   const save = (event: FormEvent): void => {
     event.preventDefault()
     const saved = toNamedView(name.trim(), view)
-    settings.views.set(isKnown ? views.map((each) => (each.name === saved.name ? saved : each)) : [...views, saved])
+    settings.views.refresh()
+    // Another tab has just taken the name. The button now says "Replace".
+    if (!isKnown && replacesAnother(settings.views.value, saved)) return
+    add([saved])
     toasts.done(t`Saved the view ${saved.name}`)
     onClose()
   }
   const load = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return
     try {
-      const added = parseViews(await file.text())
-      const names = new Set(added.map((each) => each.name))
-      settings.views.set([...views.filter((each) => !names.has(each.name)), ...added])
+      const imported = withViews([], parseViews(await file.text()))
+      settings.views.refresh()
+      const taken = imported.filter((each) => replacesAnother(settings.views.value, each))
+      add(imported.filter((each) => !taken.includes(each)))
+      setConflicts(taken)
     } catch (error) {
       toasts.failed((error as Error).message)
     }
@@ -57,12 +70,22 @@ export function ViewsDialog({ view, onClose }: ViewsDialogProps) {
               <Button
                 variant="text"
                 aria-label={t`Delete ${each.name}`}
-                onClick={() => settings.views.set(views.filter((other) => other !== each))}
+                onClick={() => settings.views.update((latest) => latest.filter(({ name }) => name !== each.name))}
               >{t`Delete`}</Button>
             </li>
           ))}
         </ul>
       )}
+      {conflicts.map((each) => {
+        const { name } = each
+        return (
+          <p key={name} role="alert" data-toolbar>
+            {t`You already have a different view named ${name}.`}
+            <Button onClick={() => decide(each, true)}>{t`Replace`}</Button>
+            <Button onClick={() => decide(each, false)}>{t`Keep mine`}</Button>
+          </p>
+        )
+      })}
       <p className="quiet">{t`Your views are stored in this browser.`}</p>
       <div className={classes.foot}>
         <label className={`${buttonClass()} ${classes.import}`}>
@@ -71,7 +94,11 @@ export function ViewsDialog({ view, onClose }: ViewsDialogProps) {
             type="file"
             accept="application/json,.json"
             className="visually-hidden"
-            onChange={(event) => void load(event.currentTarget.files?.[0])}
+            onChange={({ currentTarget: input }) => {
+              void load(input.files?.[0])
+              // Otherwise, choosing the same file again would cause no event.
+              input.value = ''
+            }}
           />
         </label>
         {views.length > 0 && (

@@ -15,6 +15,7 @@ export function Dialog({ label, onClose, children }: DialogProps) {
     <ModalOverlay
       isOpen
       isDismissable
+      data-dialog-overlay
       className={classes.overlay ?? ''}
       onOpenChange={(isOpen) => !isOpen && onClose()}
     >

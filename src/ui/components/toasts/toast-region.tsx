@@ -9,12 +9,13 @@ import {
 } from 'react-aria-components'
 import { useServices } from '../../services.tsx'
 import { Button } from '../button/button.tsx'
+import { placeToasts } from './place-toasts.ts'
 import classes from './toast-region.module.css'
 
 export function ToastRegion() {
   const { queue } = useServices().toasts
   return (
-    <UNSTABLE_ToastRegion queue={queue} aria-label={t`Messages`} className={classes.region ?? ''}>
+    <UNSTABLE_ToastRegion ref={placeToasts} queue={queue} aria-label={t`Messages`} className={classes.region ?? ''}>
       {({ toast }) => {
         const { text, isFailure, action, link } = toast.content
         return (

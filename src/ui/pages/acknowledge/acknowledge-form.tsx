@@ -69,7 +69,7 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
         {identityName === undefined && <TextField label={t`Your name`} value={name} onChange={setName} />}
         <TextField label={t`Note`} value={comment} onChange={setComment} />
       </form>
-      <div className={classes.submit} data-submit-bar="two rows">
+      <div className={classes.submit} data-submit-bar>
         <ChoiceGroup label={t`Duration`} isLabelHidden value={duration} onChange={setDuration} choices={choices} />
         <GroupChoice {...extent} />
         <div className={classes.buttons}>

@@ -131,9 +131,9 @@ function Overrides() {
   const { remove } = useOverrideChanges()
   const mayOverride = useMayOverride()
   if (overrides.length === 0) return null
-  const end = ({ id }: WireOverride): void =>
+  const end = ({ id, by, receiver }: WireOverride): void =>
     void remove(id).then(
-      () => toasts.done(t`Removed the override.`),
+      () => toasts.done(t`Removed the override: ${by} instead of ${receiver}.`),
       (error) => toasts.failed(failureText(error)),
     )
   return (

@@ -124,3 +124,19 @@ test('an override of seven days ends at the same local time, also if the clocks 
   const { stdout } = await run('override add on-call-c --by=on-call-d --start=2099-03-23T09:00 --duration=7d -o json')
   expect(JSON.parse(stdout)).toMatchObject({ startsAt: '2099-03-23T08:00:00.000Z', endsAt: '2099-03-30T07:00:00.000Z' })
 })
+
+test('a shift cannot be taken over until a deleted end is entered again', async () => {
+  await using opened = await fixture.open('/on-call', { viewport: { width: 375, height: 667 } })
+  const { page } = opened
+  await page.getByRole('region', { name: 'primary' }).getByRole('button', { name: 'Take over' }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByText(await onCall('secondary'), { exact: true }).click()
+  const end = dialog.getByLabel('End')
+  const text = await end.inputValue()
+  await end.fill('')
+  const submit = dialog.getByRole('button', { name: 'Take over' })
+  expect(await submit.isDisabled()).toBe(true)
+  await dialog.getByText('Enter a date and a time.').waitFor()
+  await end.fill(text)
+  expect(await submit.isEnabled()).toBe(true)
+})

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
-import { type Ref, useMemo } from 'react'
+import { type Ref, useMemo, useState } from 'react'
 import type { WireHistoryEntry } from '../../../features/history/schema.ts'
 import { day, minute } from '../../../model/time/instant.ts'
 import { useGroups, useReceiverRecords } from '../../api/queries.ts'
@@ -95,7 +95,7 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
           onChange={chooseRange}
           options={timeRanges.map((range) => ({ value: range, text: rangeText[range] }))}
         />
-        {view.range === 'exact' && <ExactRange view={view} onChange={onChange} />}
+        <ExactRange view={view} onChange={onChange} />
         {canHaveUnchanged(view.topic) && (
           <label className={classes.unchanged}>
             <input
@@ -123,19 +123,29 @@ export function receiverOptions(names: readonly string[], chosen: string) {
   return [{ value: '', text: t`All` }, ...options.map((name) => ({ value: name, text: name }))]
 }
 
-function ExactRange({ view: { from, to }, onChange }: Pick<HistoryToolbarProps, 'view' | 'onChange'>) {
+function ExactRange({ view: { range, from, to }, onChange }: Pick<HistoryToolbarProps, 'view' | 'onChange'>) {
   const zone = useObservable(useServices().settings.timeZone)
+  // Without both times the range is no longer exact, but the user may only be retyping a part of a date.
+  const [hasFocus, setFocus] = useState(false)
+  if (range !== 'exact' && !hasFocus) return null
   return (
-    <span className={classes.range}>
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only observes the focus of its fields
+    <span className={classes.range} onFocus={() => setFocus(true)} onBlur={() => setFocus(false)}>
       <DateTimeField
         key={`from ${zone}`}
         label={t`From`}
         at={from}
         zone={zone}
-        onChange={(from) => onChange({ from })}
+        onChange={(from) => onChange({ range: 'exact', from })}
       />
       –
-      <DateTimeField key={`to ${zone}`} label={t`To`} at={to} zone={zone} onChange={(to) => onChange({ to })} />
+      <DateTimeField
+        key={`to ${zone}`}
+        label={t`To`}
+        at={to}
+        zone={zone}
+        onChange={(to) => onChange({ range: 'exact', to })}
+      />
     </span>
   )
 }

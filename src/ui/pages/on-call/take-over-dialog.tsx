@@ -33,31 +33,37 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
   const colleaguesOf = useColleagues()
   const [by, setBy] = useState<string | null>(null)
   // A start in the past counts as now, by the server's clock.
-  const [startsAt, setStart] = useState(shift.startsAt)
-  const [endsAt, setEnd] = useState(shift.endsAt)
+  const [startsAt, setStart] = useState<string | undefined>(shift.startsAt)
+  const [endsAt, setEnd] = useState<string | undefined>(shift.endsAt)
+  const period = startsAt !== undefined && endsAt !== undefined ? { startsAt, endsAt } : undefined
   const [comment, setComment] = useState('')
   const [isSwap, setIsSwap] = useState(false)
   const isWholeShift = startsAt === shift.startsAt && endsAt === shift.endsAt
   const inReturn = later.find(
-    (each) => isWholeShift && each.receiver === by && each.insteadOf === undefined && each.startsAt >= endsAt,
+    (each) => isWholeShift && each.receiver === by && each.insteadOf === undefined && each.startsAt >= shift.endsAt,
   )
   const { mutate, error, isPending } = useTakeOver(onClose)
   const back =
     isSwap && inReturn
       ? { startsAt: inReturn.startsAt, endsAt: inReturn.endsAt, receiver: inReturn.receiver, by: receiver }
       : undefined
-  const submit = (by: string): void => {
+  const submit = (): void => {
+    if (by === null || period === undefined) return
     const about = { createdBy: settings.creator.value || 'Someone', comment: comment.trim() }
-    mutate([{ receiver, by, startsAt, endsAt, ...about }, ...(back ? [{ ...back, ...about }] : [])])
+    mutate([{ receiver, by, ...period, ...about }, ...(back ? [{ ...back, ...about }] : [])])
   }
-  const shownStart = new Date(Math.max(Date.parse(shift.startsAt), clock.now())).toISOString()
+  const [firstStart] = useState(() => new Date(Math.max(Date.parse(shift.startsAt), clock.now())).toISOString())
+  const shownStart = startsAt === shift.startsAt ? firstStart : startsAt
+  const errorOf = (at: string | undefined) => (at === undefined ? t`Enter a date and a time.` : undefined)
   const others = colleaguesOf(receiver).filter((member) => member !== insteadOf)
   return (
     <DialogForm
       title={t`Take over the shift of ${receiver}`}
       description={t`During this period, the chosen member covers for ${receiver} in every rota and is notified of firing alerts.`}
-      submit={<Button type="submit" variant="primary" disabled={isPending || by === null}>{t`Take over`}</Button>}
-      onSubmit={() => by !== null && submit(by)}
+      submit={
+        <Button type="submit" variant="primary" disabled={isPending || by === null || !period}>{t`Take over`}</Button>
+      }
+      onSubmit={submit}
       onClose={onClose}
     >
       <ChoiceGroup
@@ -68,9 +74,9 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
       />
       <div className={classes.times}>
         <span aria-hidden>{t`Start`}</span>
-        <DateTimeField label={t`Start`} at={shownStart} zone={zone} onChange={setStart} />
+        <DateTimeField label={t`Start`} at={shownStart} zone={zone} onChange={setStart} error={errorOf(startsAt)} />
         <span aria-hidden>{t`End`}</span>
-        <DateTimeField label={t`End`} at={shift.endsAt} zone={zone} onChange={setEnd} />
+        <DateTimeField label={t`End`} at={endsAt} zone={zone} onChange={setEnd} error={errorOf(endsAt)} />
       </div>
       {by !== null && inReturn && (
         <label className={classes.swap}>
@@ -80,7 +86,7 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
           </span>
         </label>
       )}
-      {by !== null && <SideEffects receiver={receiver} by={by} startsAt={startsAt} endsAt={endsAt} />}
+      {by !== null && period && <SideEffects receiver={receiver} by={by} {...period} />}
       {back && <SideEffects {...back} />}
       <TextField label={t`Note`} value={comment} onChange={setComment} />
       <FieldError text={error === null ? undefined : failureText(error)} />

@@ -1,6 +1,7 @@
 // Chooses the time at which the Routes page evaluates the time intervals. The default is now.
 
 import { t } from '@lingui/core/macro'
+import { useState } from 'react'
 import { Button } from '../../components/button/button.tsx'
 import { DateTimeField } from '../../components/time/date-time-field.tsx'
 import { useObservable } from '../../observable.ts'
@@ -15,7 +16,13 @@ interface EvaluationTimeProps {
 export function EvaluationTime({ at, onChange }: EvaluationTimeProps) {
   const { clock, settings } = useServices()
   const zone = useObservable(settings.timeZone)
-  if (at === undefined) {
+  // The field stays while the user retypes a part of the date.
+  const [isIncomplete, setIncomplete] = useState(false)
+  const change = (next: string | undefined, isTyped: boolean): void => {
+    setIncomplete((was) => isTyped && (was || next === undefined))
+    onChange(next)
+  }
+  if (at === undefined && !isIncomplete) {
     return (
       <Button
         variant="text"
@@ -25,9 +32,15 @@ export function EvaluationTime({ at, onChange }: EvaluationTimeProps) {
   }
   return (
     <span data-toolbar>
-      <DateTimeField key={zone} label={t`Evaluation time`} at={at} zone={zone} onChange={onChange} />
+      <DateTimeField
+        key={zone}
+        label={t`Evaluation time`}
+        at={at}
+        zone={zone}
+        onChange={(next) => change(next, true)}
+      />
       <span className="quiet">{zone === 'UTC' ? zone : t`local`}</span>
-      <Button variant="text" onClick={() => onChange(undefined)}>{t`Now`}</Button>
+      <Button variant="text" onClick={() => change(undefined, false)}>{t`Now`}</Button>
     </span>
   )
 }

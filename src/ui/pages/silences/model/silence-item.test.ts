@@ -5,10 +5,10 @@ import {
   findSilences,
   nextStateChange,
   type SilenceQuery,
-  searchTerms,
   stateAt,
   toSilenceItem,
 } from './silence-item.ts'
+import { searchTerms } from './silence-search.ts'
 
 const now = Date.parse('2026-11-21T12:00:00Z')
 
@@ -100,4 +100,55 @@ test.each([
     ),
   )
   expect(findSilences(items, { ...query, search }).items.map((item) => item.silence.id)).toEqual(ids)
+})
+
+describe('a search for a value', () => {
+  const on = (name: string, type: string, value: string) => ({
+    name,
+    value,
+    isRegex: type.endsWith('~'),
+    isEqual: type.startsWith('='),
+  })
+  const items = Object.entries<Partial<WireSilence>>({
+    plain: { matchers: [on('instance', '=', 'db-4')] },
+    port: { matchers: [on('instance', '=', 'DB-4.example.org:9100')] },
+    url: { matchers: [on('target', '=', 'https://db-4.example.org/health')] },
+    list: { matchers: [on('instance', '=~', '(db-3|db-4)(\\.example\\.org)?(:[0-9]+)?')] },
+    written: { matchers: [on('instance', '=~', 'db-(2|4)\\..*')] },
+    longer: { matchers: [on('instance', '=', 'db-40:9100')] },
+    mention: { comment: 'moving data off db-4', createdBy: 'joanna' },
+    negative: { matchers: [on('env', '=', 'test'), on('instance', '!=', 'db-4')] },
+    excepted: { matchers: [on('host', '=~', 'app-.*'), on('host', '!~', 'app-1|app-2')] },
+    '51c0ffdb-6a11': { matchers: [on('instance', '=', 'web-35')], comment: 'data is moving' },
+  }).map(([id, fields]) => toSilenceItem(silence(id, fields)))
+  const host = ['plain', 'port', 'url', 'list', 'written']
+
+  test.each<[string, readonly string[], number]>([
+    ['db-4', host, 2],
+    ['"db-4"', host, 2],
+    ['db-4.example.org', host, 0],
+    ['instance=db-4', ['plain', 'port', 'list', 'written'], 1],
+    ['db-40', ['longer'], 0],
+    ['db-4 joanna', [], 1],
+    ['b-4', [...host, 'longer', 'mention'], 0],
+    ['db-6', [], 0],
+    ['51c0', ['51c0ffdb-6a11'], 0],
+    ['instance!="db-4"', ['negative'], 0],
+    ['instance!=db-4', ['negative'], 0],
+    ['app-1', [], 0],
+    ['app-3', ['excepted'], 0],
+    ['"moving data"', ['mention'], 0],
+    ['“moving data”', ['mention'], 0],
+    ['moving data', ['mention', '51c0ffdb-6a11'], 0],
+  ])('%s', (search, ids, partialCount) => {
+    const found = findSilences(items, { ...query, search })
+    expect(found.items.map((item) => item.silence.id)).toEqual(ids)
+    expect(found.partialCount).toBe(partialCount)
+    expect(findSilences(items, { ...query, search, hasPartial: true }).items).toHaveLength(ids.length + partialCount)
+  })
+
+  test('the host of an alert is whole even if it has no silence', () => {
+    const alerts = [{ labels: { instance: 'web-3:9100' }, status: { silencedBy: [] } }] as never // no other field is read
+    expect(findSilences(items, { ...query, search: 'web-3', alerts })).toMatchObject({ items: [], partialCount: 1 })
+  })
 })

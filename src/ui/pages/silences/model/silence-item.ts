@@ -6,6 +6,7 @@ import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
 import { matchesAll } from '../../../filter/labels.ts'
 import { fromWireMatcher } from '../../../silences/wire-silence.ts'
+import { searchSilences } from './silence-search.ts'
 import type { ListedState, SilenceOrder, SilenceState } from './silences-view.ts'
 
 export interface SilenceItem {
@@ -16,16 +17,12 @@ export interface SilenceItem {
   readonly receivers: readonly (readonly Matcher[])[]
   readonly startsAt: Instant
   readonly endsAt: Instant
-  /** The text that the search looks at: matchers, creator, comment, annotations and id, in lower case. */
-  readonly searchText: string
 }
 
 export function toSilenceItem(silence: WireSilence): SilenceItem {
   const matchers = silence.matchers.map(fromWireMatcher)
   const alternatives = (silence.alternativeMatchers ?? []).map((set) => set.map(fromWireMatcher))
   const receivers = (silence.receiverMatchers ?? []).map((set) => set.map(fromWireMatcher))
-  const all = [matchers, ...alternatives, ...receivers].flat()
-  const annotations = Object.entries(silence.annotations ?? {}).flat()
   return {
     silence,
     matchers,
@@ -33,24 +30,7 @@ export function toSilenceItem(silence: WireSilence): SilenceItem {
     receivers,
     startsAt: Date.parse(silence.startsAt),
     endsAt: Date.parse(silence.endsAt),
-    searchText: [...all, ...all.flatMap(spelledOut), silence.createdBy, silence.comment, ...annotations, silence.id]
-      .join('\n')
-      .toLowerCase(),
   }
-}
-
-/** A pattern with more combinations of its alternatives is not spelled out further. */
-const maxSpellings = 100
-
-/** Returns a matcher for each alternative of a pattern such as `db-(2|4)\.example\.org`, without its escapes. */
-function spelledOut({ type, name, value }: Matcher): readonly string[] {
-  const texts = [value]
-  for (const text of type === '=~' ? texts : []) {
-    const [, before = '', list = text, after = ''] = /^([^(]*)\((?:\?:)?([^()]*)\)(.*)$/s.exec(text) ?? []
-    if (texts.length < maxSpellings && text !== list.split('|')[0])
-      texts.push(...list.split('|').map((each) => before + each + after))
-  }
-  return texts.map((text) => text.replaceAll('\\', '')).flatMap((text) => [`${name}=${text}`, `${name}="${text}"`])
 }
 
 /**
@@ -98,6 +78,8 @@ export function nextStateChange(items: readonly SilenceItem[], now: Instant): In
 
 export interface SilenceQuery {
   readonly search: string
+  /** Whether to list the `partial` results of the search too. */
+  readonly hasPartial?: boolean
   /** The exact name of the creator. '' selects all creators. */
   readonly creator: string
   readonly state: ListedState
@@ -114,51 +96,27 @@ export interface FoundSilences {
   readonly items: readonly SilenceItem[]
   /** Number of silences that match the search and the creator, by state. */
   readonly counts: Readonly<Record<ListedState, number>>
+  /** Number of silences in the chosen state that only `hasPartial` lists. */
+  readonly partialCount: number
 }
 
 export function findSilences(all: readonly SilenceItem[], query: SilenceQuery): FoundSilences {
-  const tests = searchTerms(query.search).map((term) => testFor(term, query.alerts ?? []))
-  const counts = { active: 0, expired: 0 }
-  const items: SilenceItem[] = []
-  for (const item of all) {
-    if (query.creator !== '' && item.silence.createdBy !== query.creator) continue
-    if (!tests.every((test) => test(item))) continue
-    const state = stateAt(item, query.now) === 'expired' ? 'expired' : 'active'
-    counts[state]++
-    if (state === query.state) items.push(item)
-  }
+  const { meant, partial } = searchSilences(all, query.search, query.alerts ?? [])
+  const byState = (some: readonly SilenceItem[]) =>
+    Object.groupBy(
+      some.filter(({ silence }) => query.creator === '' || silence.createdBy === query.creator),
+      (item): ListedState => (stateAt(item, query.now) === 'expired' ? 'expired' : 'active'),
+    )
+  const listed = byState(query.hasPartial ? [...meant, ...partial] : meant)
+  const items = listed[query.state] ?? []
   const { sortedAs = (item) => item, now } = query
   const compare = comparatorFor(query)
   const isPlanned = (item: SilenceItem): number => Number(stateAt(item, now) === 'pending')
-  return { items: items.sort((a, b) => isPlanned(a) - isPlanned(b) || compare(sortedAs(a), sortedAs(b))), counts }
-}
-
-/** A term is a part of a text that the silence shows, or a value or a label that it covers. */
-function testFor(term: string, alerts: readonly WireAlert[]): (item: SilenceItem) => boolean {
-  const lower = term.toLowerCase()
-  const [, name, value = term] = /^([^=!~"]+)="?([^~].*?)"?$/.exec(term) ?? []
-  const hasTerm = ({ labels }: WireAlert): boolean =>
-    name === undefined
-      ? Object.values(labels).some((each) => each.toLowerCase().includes(lower))
-      : labels[name] === value
-  const ids = new Set(
-    alerts.flatMap((alert) => (alert.status.silencedBy.length > 0 && hasTerm(alert) ? alert.status.silencedBy : [])),
-  )
-  // A pattern that matches any value would be found by every search.
-  const covers = (matcher: Matcher): boolean =>
-    matcher.type === '=~' &&
-    matcher.matches(value) &&
-    (name === undefined ? !matcher.matches('\u{1f6a8}') : matcher.name === name)
-  return ({ silence, searchText, matchers, alternatives }) =>
-    searchText.includes(lower) || ids.has(silence.id) || [matchers, ...alternatives].some((set) => set.some(covers))
-}
-
-/**
- * Splits a search into terms at spaces and commas, except within quotes. For example, `a="b c"` is one term. Braces
- * around it are left out.
- */
-export function searchTerms(search: string): readonly string[] {
-  return search.replace(/^\s*\{(.*)\}\s*$/, '$1').match(/(?:"(?:[^"\\]|\\.)*"|[^\s,])+/g) ?? []
+  return {
+    items: items.sort((a, b) => isPlanned(a) - isPlanned(b) || compare(sortedAs(a), sortedAs(b))),
+    counts: { active: listed.active?.length ?? 0, expired: listed.expired?.length ?? 0 },
+    partialCount: byState(partial)[query.state]?.length ?? 0,
+  }
 }
 
 function comparatorFor({ order, state, alerts = [], now }: SilenceQuery): (a: SilenceItem, b: SilenceItem) => number {

@@ -104,10 +104,31 @@ test('the actions of a group also cover the alerts that the list has not loaded'
     .click()
   await page.getByLabel('Your name').fill('storage')
   await page.keyboard.press('Enter')
-  await page.getByText('Acknowledged 60 alerts.').waitFor()
+  await page.getByText('Acknowledged 60 alerts (').waitFor()
   await page
     .getByRole('link', { name: /^Silence \d+$/ })
     .first()
     .click()
   await page.getByText('Silences 60 of 6,000 firing alerts').waitFor()
+})
+
+test('selecting a group or the list includes the alerts that are not loaded, and Copy copies these', async () => {
+  await using opened = await fixture.open('/alerts', { permissions: ['clipboard-read', 'clipboard-write'] })
+  const { page } = opened
+  const group = page.getByRole('checkbox', { name: /^Select all of/ }).first()
+  const bar = page.getByRole('region', { name: 'Selected alerts' })
+  await group.click()
+  await expect.poll(() => bar.getByRole('status').innerText()).toBe('60 selected')
+  expect(await bar.innerText()).not.toContain('not in this list')
+  await chooseInView(page, 'Copy', 'As JSON')
+  await page.getByText('Copied').waitFor()
+  expect(JSON.parse(await page.evaluate(() => navigator.clipboard.readText()))).toHaveLength(60)
+  await group.click()
+  await bar.waitFor({ state: 'hidden' })
+  await page
+    .getByRole('checkbox', { name: /^Select (?!all of)/ })
+    .first()
+    .click()
+  await bar.getByRole('button', { name: 'Select all' }).click()
+  await expect.poll(() => bar.getByRole('status').innerText()).toMatch(/^6,?000 selected/)
 })

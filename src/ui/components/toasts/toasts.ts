@@ -25,9 +25,16 @@ const visibleFor: Duration = 10_000
 
 export class Toasts {
   readonly queue = new ToastQueue<ToastContent>({ maxVisibleToasts: 3 })
+  #changeCount = 0
+
+  /** How many changes have been reported with an action such as Undo. */
+  get changeCount(): number {
+    return this.#changeCount
+  }
 
   /** Reports a success. The message disappears by itself. */
   done(text: string, action?: ToastAction, link?: ToastLink): void {
+    if (action !== undefined) this.#changeCount++
     this.queue.add({ text, isFailure: false, action, link }, { timeout: visibleFor })
   }
 

@@ -3,7 +3,8 @@
 
 import { t } from '@lingui/core/macro'
 import { useNavigate } from '@tanstack/react-router'
-import { useMemo, useRef } from 'react'
+import { useMemo, useRef, useState } from 'react'
+import type { WireAlert } from '../../../api/v2/schema.ts'
 import { Matcher } from '../../../model/matchers/matcher.ts'
 import { useCommonLabels } from '../../alerts/use-common-labels.ts'
 import { failureText } from '../../api/failure-text.ts'
@@ -42,6 +43,8 @@ import { useCurrentView } from './views/use-views.ts'
 
 const noStyles = {}
 
+const fingerprintsOf = (alerts: readonly WireAlert[]): readonly string[] => alerts.map(({ fingerprint }) => fingerprint)
+
 export function AlertsPage() {
   const services = useServices()
   const { data } = useGroups()
@@ -79,7 +82,14 @@ export function AlertsPage() {
   const open = useMemo(() => new Set(view.open), [view.open])
   const rows = useMemo(() => toRows(order, { groups: expandedGroups, alerts: open }), [order, expandedGroups, open])
 
-  const unlisted = selected.size && selected.size - model.alerts.filter((each) => selected.has(each.fingerprint)).length
+  /** The alerts that the view has in addition to the loaded ones, as far as an action has asked for them. */
+  const [fetched, setFetched] = useState({ viewKey, fingerprints: new Set<string>() })
+  const unlisted = useMemo(() => {
+    if (selected.size === 0) return 0
+    const others = selected.difference(new Set(fingerprintsOf(model.alerts)))
+    return (model.selection !== '' && fetched.viewKey === viewKey ? others.difference(fetched.fingerprints) : others)
+      .size
+  }, [selected, model, fetched, viewKey])
 
   const silence = (fingerprints: ReadonlySet<string>): void => {
     // The rows also have the alerts that have resolved since they were selected.
@@ -88,14 +98,24 @@ export function AlertsPage() {
     const alerts = [...fingerprints].map((fingerprint) => known.get(fingerprint) ?? { fingerprint, labels: {} })
     void navigate({ to: '/silences/new', search: silenceSearch(alerts) })
   }
-  const acknowledgeGroup = async ({ id, entries, more }: DisplayGroup): Promise<void> => {
-    try {
-      const alerts =
-        more === 0 ? entries.map(({ alert }) => alert) : listedAlerts(await fetchAllGroups(services), view, id).alerts
-      acknowledge(alerts.map(({ fingerprint }) => fingerprint))
-    } catch (error) {
-      services.toasts.failed(failureText(error))
+  /** Acts on all alerts of a group, or of the whole list, including those that the server has not sent yet. */
+  const withAll = (act: (fingerprints: readonly string[]) => void, group?: DisplayGroup): void => {
+    const loaded = group?.entries.map(({ alert }) => alert) ?? model.alerts
+    if ((group?.more ?? model.total - loaded.length) === 0) {
+      act(fingerprintsOf(loaded))
+      return
     }
+    fetchAllGroups(services).then(
+      (all) => {
+        const found = fingerprintsOf(listedAlerts(all, view, group?.id).alerts)
+        setFetched((last) => ({
+          viewKey,
+          fingerprints: new Set([...(last.viewKey === viewKey ? last.fingerprints : []), ...found]),
+        }))
+        act(found)
+      },
+      (error) => services.toasts.failed(failureText(error)),
+    )
   }
   useShortcuts([
     { key: '/', label: t`Filter alerts`, run: () => filter.current?.focus() },
@@ -128,7 +148,7 @@ export function AlertsPage() {
   return (
     <>
       <PageTitle isHidden>{currentView?.name ?? t`Alerts`}</PageTitle>
-      <AlertsToolbar control={control} model={model} filterRef={filter} isPainted={isPainted} />
+      <AlertsToolbar control={control} model={model} selected={selected} filterRef={filter} isPainted={isPainted} />
       <NewAlertsPill order={order} onUpdate={update} />
       {!model.isLoaded && <LoadingState isError={isError} />}
       {data !== undefined && model.isLoaded && rows.length === 0 && (
@@ -148,7 +168,8 @@ export function AlertsPage() {
               toggleSelected: (fingerprint, isRange) => selection.toggle(fingerprint, isRange ? rows : undefined),
               pickLabel,
               acknowledge,
-              acknowledgeGroup: (group) => void acknowledgeGroup(group),
+              acknowledgeGroup: (group) => withAll(acknowledge, group),
+              selectGroup: (group, isSelected) => withAll(isSelected ? selection.add : selection.remove, group),
             }}
             onExpandGroup={expandGroup}
             onSilence={(fingerprint) => {
@@ -167,8 +188,8 @@ export function AlertsPage() {
       <SelectionBar
         label={t`Selected alerts`}
         count={selected.size}
-        total={model.alerts.length}
-        onSelectAll={() => selection.add(model.alerts.map(({ fingerprint }) => fingerprint))}
+        total={model.total}
+        onSelectAll={() => withAll(selection.add)}
         onClear={selection.clear}
       >
         {unlisted > 0 && <strong>{t`${unlisted} of them not in this list`}</strong>}

@@ -29,6 +29,7 @@ import type { AlertsViewModel } from './view-model/use-alerts-view-model.ts'
 interface AlertsToolbarProps {
   readonly control: ViewControl
   readonly model: AlertsViewModel
+  readonly selected: ReadonlySet<string>
   readonly filterRef: Ref<FilterBarHandle>
   /** The menu and the chart load only after the browser has drawn the alerts. */
   readonly isPainted: boolean
@@ -43,7 +44,8 @@ const overviewDelay: Duration = 500
 const ViewMenu = lazyPart(async () => (await import('./view-menu.tsx')).ViewMenu)
 const DayChart = lazyPart(async () => (await import('./overview/day-chart.tsx')).DayChart)
 
-export const AlertsToolbar = memo(function AlertsToolbar({ control, model, filterRef, isPainted }: AlertsToolbarProps) {
+export const AlertsToolbar = memo(function AlertsToolbar(props: AlertsToolbarProps) {
+  const { control, model, selected, filterRef, isPainted } = props
   const { view, change } = control
   const matchers = matchersOf(view.chips)
   const isValid = (matchers.length > 0 || view.search + view.receiver !== '') && matchers.length === view.chips.length
@@ -99,7 +101,9 @@ export const AlertsToolbar = memo(function AlertsToolbar({ control, model, filte
           </Link>
         )}
       </FilterBar>
-      <Suspense>{isPainted && <ViewMenu control={control} model={model} vocabulary={vocabulary} />}</Suspense>
+      <Suspense>
+        {isPainted && <ViewMenu control={control} model={model} selected={selected} vocabulary={vocabulary} />}
+      </Suspense>
       <div className={classes.options} data-toolbar>
         <Severities {...overview} unanswered={model.unanswered} />
         <fieldset className={classes.states}>

@@ -22,6 +22,7 @@ import { SavedViews } from './views/views-menu.tsx'
 interface ViewMenuProps {
   readonly control: ViewControl
   readonly model: AlertsViewModel
+  readonly selected: ReadonlySet<string>
   readonly vocabulary: LabelVocabulary
 }
 
@@ -32,7 +33,7 @@ const orderTexts: Readonly<Record<AlertSortOrder, string>> = {
   name: t`Name`,
 }
 
-export function ViewMenu({ control: { view, change }, model, vocabulary }: ViewMenuProps) {
+export function ViewMenu({ control: { view, change }, model, selected, vocabulary }: ViewMenuProps) {
   const current = useCurrentView(view)
   const [isDialogOpen, setDialogOpen] = useState(false)
   const navigate = useNavigate()
@@ -74,7 +75,7 @@ export function ViewMenu({ control: { view, change }, model, vocabulary }: ViewM
         <MenuSection aria-label={t`Actions`}>
           <MenuItem onAction={() => void navigate({ to: '/matrix', search })}>{t`Show as a matrix`}</MenuItem>
           <MenuItem onAction={() => void navigate({ to: '/wall', search })}>{t`Show on a wall display`}</MenuItem>
-          <CopyMenu view={view} model={model} />
+          <CopyMenu view={view} model={model} selected={selected} />
           <MenuItem onAction={() => setDialogOpen(true)}>{t`Save or delete views…`}</MenuItem>
         </MenuSection>
       </MenuButton>

@@ -1,12 +1,13 @@
 // The Silences page. It lists the silences, and lets the user search, sort, extend and expire them.
 
-import { t } from '@lingui/core/macro'
+import { plural, t } from '@lingui/core/macro'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useDeferredValue, useMemo, useRef, useState } from 'react'
 import { useAllGroups, useSilences } from '../../api/queries.ts'
 import { Button } from '../../components/button/button.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { SelectionBar } from '../../components/selection-bar/selection-bar.tsx'
+import { useSelectedIds } from '../../components/selection-bar/use-selected-ids.ts'
 import { useShortcuts } from '../../components/shortcuts/use-shortcuts.ts'
 import type { SearchParams } from '../../url-search.ts'
 import { EmptyState } from './empty-state.tsx'
@@ -39,12 +40,15 @@ export function SilencesPage() {
       return first
     }
   }, [order, state])
+  const [widenedSearch, setWidenedSearch] = useState<string>()
+  if (widenedSearch !== undefined && widenedSearch !== search) setWidenedSearch(undefined)
+  const hasPartial = widenedSearch === search
   const found = useMemo(
-    () => findSilences(items ?? [], { state, creator, order, search, now, alerts, sortedAs }),
-    [items, state, creator, order, search, now, alerts, sortedAs],
+    () => findSilences(items ?? [], { state, creator, order, search, hasPartial, now, alerts, sortedAs }),
+    [items, state, creator, order, search, hasPartial, now, alerts, sortedAs],
   )
   const creators = useMemo(() => countByCreator(items ?? []), [items])
-  const [selectedIds, setSelectedIds] = useState<ReadonlySet<string>>(new Set())
+  const [selectedIds, setSelectedIds] = useSelectedIds('/silences')
   // useState keeps the function the same in each rendering, so the memoized lines do not render again.
   const [select] = useState(() => (id: string) => setSelectedIds((ids) => ids.symmetricDifference(new Set([id]))))
   const selected = found.items.filter(({ silence }) => selectedIds.has(silence.id))
@@ -80,6 +84,18 @@ export function SilencesPage() {
       )}
       {items !== undefined && found.items.length === 0 && (
         <EmptyState view={view} counts={found.counts} onChange={change} />
+      )}
+      {found.partialCount > 0 && (
+        <p>
+          <Button variant="text" onClick={() => setWidenedSearch(hasPartial ? undefined : search)}>
+            {hasPartial
+              ? t`Show only exact matches`
+              : plural(found.partialCount, {
+                  one: 'Show # more silence that contains this text',
+                  other: 'Show # more silences that contain this text',
+                })}
+          </Button>
+        </p>
       )}
       <SilenceList
         items={found.items}

@@ -148,6 +148,7 @@ function useStableActions(actions: ListActions): ListActions {
     pickLabel: (name, value, isExcluded) => latest.current.pickLabel(name, value, isExcluded),
     acknowledge: (fingerprints, hasDialog) => latest.current.acknowledge(fingerprints, hasDialog),
     acknowledgeGroup: (group) => latest.current.acknowledgeGroup(group),
+    selectGroup: (group, isSelected) => latest.current.selectGroup(group, isSelected),
     onFocus: (rowKey) => latest.current.onFocus(rowKey),
   }))
   return stable

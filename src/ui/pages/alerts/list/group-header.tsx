@@ -30,6 +30,7 @@ export interface GroupActions {
   readonly pickLabel: PickLabel
   readonly acknowledge: (fingerprints: readonly string[], hasDialog?: boolean) => void
   readonly acknowledgeGroup: (group: DisplayGroup) => void
+  readonly selectGroup: (group: DisplayGroup, isSelected: boolean) => void
 }
 
 interface GroupHeaderProps {
@@ -51,10 +52,13 @@ export const GroupHeader = memo(function GroupHeader(props: GroupHeaderProps) {
   const labels = titleLabels(facts.title)
   const alerts = onlyShown ?? (lone ? [lone] : group.entries.map(({ alert }) => alert))
   const count = alerts.length + (onlyShown ? 0 : group.more)
-  const isSelected = alerts.length > 0 && alerts.every(({ fingerprint }) => selected.has(fingerprint))
+  const isSelected =
+    alerts.length > 0 && selected.size >= count && alerts.every(({ fingerprint }) => selected.has(fingerprint))
   const toggle = (isRange: boolean): void => {
-    for (const { fingerprint } of alerts)
-      if (selected.has(fingerprint) === isSelected) actions.toggleSelected(fingerprint, isRange && !!lone)
+    if (count > alerts.length) actions.selectGroup(group, !isSelected)
+    else
+      for (const { fingerprint } of alerts)
+        if (selected.has(fingerprint) === isSelected) actions.toggleSelected(fingerprint, isRange && !!lone)
   }
   const acknowledge = (): void =>
     onlyShown ? actions.acknowledge(onlyShown.map(({ fingerprint }) => fingerprint)) : actions.acknowledgeGroup(group)

@@ -1,6 +1,7 @@
 // The selected alerts. The selection is not in the URL, so a user who shares the URL does not share the selection.
 
-import { useRef, useState } from 'react'
+import { useRef } from 'react'
+import { useSelectedIds } from '../../../components/selection-bar/use-selected-ids.ts'
 import type { Row } from './rows.ts'
 
 export interface Selection {
@@ -9,11 +10,12 @@ export interface Selection {
   /** Selects or deselects one alert. With `rows`, selects all alerts from the last toggled alert to this one. */
   readonly toggle: (fingerprint: string, rows: readonly Row[] | undefined) => void
   readonly add: (fingerprints: readonly string[]) => void
+  readonly remove: (fingerprints: readonly string[]) => void
   readonly clear: () => void
 }
 
 export function useSelection(): Selection {
-  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set())
+  const [selected, setSelected] = useSelectedIds('/alerts')
   const lastToggled = useRef<string>(undefined)
   return {
     selected,
@@ -25,6 +27,7 @@ export function useSelection(): Selection {
       } else setSelected((selected) => selected.union(new Set(fingerprintsBetween(rows, from, fingerprint))))
     },
     add: (fingerprints) => setSelected((selected) => selected.union(new Set(fingerprints))),
+    remove: (fingerprints) => setSelected((selected) => selected.difference(new Set(fingerprints))),
     clear: () => {
       lastToggled.current = undefined
       setSelected(new Set())

@@ -66,8 +66,12 @@ export function SilenceList({ items, now, alerts, selected, actions, onSelect }:
     { key: 'x', label: t`Select the silence`, run: () => withCurrent((item) => onSelect(item.silence.id)) },
     {
       key: 'e',
-      label: t`Extend the silence by 1 h`,
-      run: () => withCurrent((item) => void actions.extend([item], '1h')),
+      label: t`Extend the selection or the silence by 1 h`,
+      run: () => {
+        const chosen = items.filter(({ silence }) => selected.has(silence.id))
+        if (chosen.length > 0) void actions.extend(chosen, '1h')
+        else withCurrent((item) => void actions.extend([item], '1h'))
+      },
     },
   ])
 

@@ -1,5 +1,5 @@
-// Keeps the toasts clear of the page's buttons. CSS alone cannot, because the height of a bar depends on how its buttons
-// wrap, and a sticky bar leaves the lower edge at the end of its form.
+// Keeps the toasts clear of the page's buttons. CSS alone cannot, because the height of a bar depends on how its
+// buttons wrap, and a sticky bar leaves the lower edge at the end of its form.
 
 /** In pixels. */
 const gap = 8

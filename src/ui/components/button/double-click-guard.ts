@@ -9,7 +9,7 @@ const doubleClickTime: Duration = 500
 /** How many pixels the two clicks may be apart. */
 const maxDistance = { mouse: 5, touch: 24 }
 
-const controls = 'button, a, input, select, textarea, summary, [role^="menuitem"], [role="option"]'
+const controls = 'button, a, input, select, textarea, summary, [role^="menuitem"]'
 
 /** What a pointer has pressed, where and when. */
 interface Press {
@@ -35,8 +35,12 @@ export function guardDoubleClicks(): void {
     isQuick = first !== undefined && event.timeStamp - first.time < doubleClickTime
     isIgnored = false
     check(event)
-    if (!isIgnored && event.target instanceof Element)
-      last = { ...targetOf(event.target), x: event.clientX, y: event.clientY, time: event.timeStamp }
+    if (isIgnored || !(event.target instanceof Element)) return
+    // A matcher is built from suggestions that follow each other in one place: its name, its operator, its value.
+    const isSuggestion = event.target.closest('[role="option"]') !== null
+    last = isSuggestion
+      ? undefined
+      : { ...targetOf(event.target), x: event.clientX, y: event.clientY, time: event.timeStamp }
   }
   const check = (event: MouseEvent): void => {
     // A key or a screen reader has caused this click.

@@ -1,28 +1,35 @@
 // Decides which silences a search finds. People expire what they have found, so `db-4` must not bring up `db-40`. But a
 // part of a word still finds everything that contains it. All functions are pure.
 
-import type { WireAlert } from '../../../../api/v2/schema.ts'
+import type { WireAlert, WireSilence } from '../../../../api/v2/schema.ts'
 import { type HostAddress, parseHostAddress } from '../../../../model/labels/host-address.ts'
 import { readHostList } from '../../../../model/matchers/host-list.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import { cached } from '../../../cached.ts'
 import { hostLabels } from '../../../silences/host-words.ts'
 import { ownAnnotations, scheduleIdOf } from '../../../silences/wire-silence.ts'
-import type { SilenceItem } from './silence-item.ts'
 
-export interface SearchResult {
+/** A silence with its parsed matchers. */
+interface Searched {
+  readonly silence: WireSilence
+  readonly matchers: readonly Matcher[]
+  readonly alternatives: readonly (readonly Matcher[])[]
+  readonly receivers: readonly (readonly Matcher[])[]
+}
+
+export interface SearchResult<Item> {
   /** The silences that every term means. */
-  readonly meant: readonly SilenceItem[]
+  readonly meant: readonly Item[]
   /** Those that have a term only as a part of a text, although it is a whole value elsewhere. */
-  readonly partial: readonly SilenceItem[]
+  readonly partial: readonly Item[]
 }
 
 /** @param alerts a silence is also found by the labels of the alerts that it suppresses */
-export function searchSilences(
-  all: readonly SilenceItem[],
+export function searchSilences<Item extends Searched>(
+  all: readonly Item[],
   search: string,
   alerts: readonly WireAlert[],
-): SearchResult {
+): SearchResult<Item> {
   let meant = all
   let found = all
   for (const term of searchTerms(search).map(parseTerm)) {
@@ -69,11 +76,11 @@ function parseTerm(typed: string): Term {
   return { text: text.toLowerCase(), name, value, lowerValue, host: parseHostAddress(lowerValue) }
 }
 
-type Test = (item: SilenceItem) => boolean
+type Test = (item: Searched) => boolean
 
 function testsFor(
   term: Term,
-  all: readonly SilenceItem[],
+  all: readonly Searched[],
   alerts: readonly WireAlert[],
 ): { readonly means: Test; readonly contains: Test } {
   const inAlerts = searchAlerts(term, alerts)
@@ -176,9 +183,9 @@ interface SilenceTexts {
 }
 
 /** Computed at the first search, because most visits of the page have none. */
-const knownTexts = new WeakMap<SilenceItem, SilenceTexts>()
+const knownTexts = new WeakMap<Searched, SilenceTexts>()
 
-function textsOf(item: SilenceItem): SilenceTexts {
+function textsOf(item: Searched): SilenceTexts {
   const known = knownTexts.get(item)
   if (known !== undefined) return known
   const { silence } = item

@@ -152,6 +152,13 @@ describe('a save', () => {
     expect(await states()).toBe('skipped,skipped,pending')
   })
 
+  test('silences at the new start if the running occurrence was expired, because the work is postponed', async () => {
+    await send(`DELETE /api/v2/silence/${first.next[0]?.silenceID}`)
+    await server.clock.advance(hour)
+    await save({ cron: '30 23 * * *' })
+    expect(await states()).toMatch(/^(active|pending),pending,pending$/)
+  })
+
   test('does not bring back a skip that was restored at another start', async () => {
     await skip(46 * hour)
     await save({ cron: '30 22 * * *' })

@@ -176,7 +176,9 @@ function findSkips(
   for (const start of [...nextStarts(deps, previous), ...linked.startsOf(previous)])
     if (isOff(start)) skips.set(start, true)
   // The new start may still have a skip from an earlier version, which a user has since restored at the other time.
-  for (const [from, to] of moves) skips.set(to, isOff(from))
-  const earliest = deps.clock.now() - Math.max(previous.recurrence.duration, next.duration)
+  // Someone who ends a running occurrence and then moves the start has postponed the work, and still needs the silence.
+  const now = deps.clock.now()
+  for (const [from, to] of moves) skips.set(to, from > now ? isOff(from) : isSkipped(from))
+  const earliest = now - Math.max(previous.recurrence.duration, next.duration)
   return new Map([...skips].filter(([start, skip]) => start > earliest && skip !== isSkipped(start)))
 }

@@ -92,9 +92,19 @@ function postable({ labels, annotations = {}, ends = 60, age = ends < 0 ? 10 : 0
   }
 }
 
+/**
+ * Playwright clicks faster than a person, so the page would sometimes take two clicks at one place for a double click.
+ * Each `click()` first moves the mouse, which this reports as scrolling, after which the page counts anew. `dblclick()`
+ * and `mouse.down()` do not move it between the presses.
+ */
+function separateClicks(): void {
+  addEventListener('pointermove', (event) => event.pointerType === 'mouse' && dispatchEvent(new Event('wheel')), true)
+}
+
 /** Opens a page in a context of its own: nothing is kept from one to the next. */
 export async function openPage(browser: Browser, url: string, options: BrowserContextOptions = {}): Promise<OpenPage> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...options })
+  await context.addInitScript(separateClicks)
   const page = await context.newPage()
   const complaints: string[] = []
   page.on('pageerror', (error) => complaints.push(`threw ${error.message}`))

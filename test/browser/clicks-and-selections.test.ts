@@ -126,6 +126,17 @@ test('a search for a host lists that host, and offers the others', async () => {
   await expect.poll(() => lines(page).count()).toBe(3)
 })
 
+test('a search that has only partial matches offers them', async () => {
+  await silenceHosts('web-7:9100', 'web-70:9100')
+  await using opened = await fixture.open('/silences?search=web-7')
+  const { page } = opened
+  await lines(page)
+    .getByRole('button', { name: /^Expire/ })
+    .click()
+  await page.getByText('No exact match. Show 1 more silence').waitFor()
+  expect(await page.getByText('No current silence matches').count()).toBe(0)
+})
+
 test('the key e extends the selected silences', async () => {
   await silenceHosts('longer-1', 'longer-2', 'longer-3')
   await using opened = await fixture.open('/silences?search=longer')

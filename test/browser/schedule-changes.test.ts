@@ -142,6 +142,35 @@ test('Delete is refused for a version that the page has not shown', async () => 
   expect(await schedules()).toMatchObject([{ comment: 'theirs' }])
 })
 
+test('a failed Undo of a deletion can be repeated, and the page does not jump when the toasts go', async () => {
+  await save()
+  await using opened = await fixture.open('/silences/calendar', phone)
+  const { page } = opened
+  await button(page, 'Delete').click()
+  await page.route(`**${schedulesPath}`, (route) =>
+    route.request().method() === 'POST' ? route.fulfill({ status: 500, json: 'disk full' }) : route.continue(),
+  )
+  await button(page, 'Undo').click()
+  await page.getByText('Schedule not restored').waitFor()
+  await page.unrouteAll()
+  await button(page, 'Try again').press('Enter')
+  await page.getByText('Schedule restored: backup').waitFor()
+  const padding = () => page.getByRole('main').evaluate((main) => getComputedStyle(main).paddingBottom)
+  const before = await padding()
+  await button(page, 'Dismiss').press('Enter')
+  await page.getByText('Schedule restored: backup').waitFor({ state: 'detached' })
+  expect(await padding()).toBe(before)
+})
+
+test('skipping an extended occurrence says that the extension is gone', async () => {
+  await editRunning(await save(), { endsAt: at(5 * hour) })
+  await using opened = await fixture.open('/silences/calendar', phone)
+  const { page } = opened
+  await button(page, 'Delete').waitFor()
+  await button(page, 'Skip this one').click()
+  await page.getByText('Restore will not bring back its extension').waitFor()
+})
+
 test('Repeat keeps the options', async () => {
   await using opened = await fixture.open('/silences/new?filter={team="db"}&comment=known&createdBy=ada', phone)
   const { page } = opened

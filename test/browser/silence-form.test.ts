@@ -3,7 +3,7 @@
 // the way.
 // @module-tag browser
 
-import type { Page } from 'playwright-core'
+import type { Page, Route } from 'playwright-core'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
 
@@ -305,12 +305,67 @@ describe('an existing silence', () => {
     await page.getByLabel('Comment').fill('mine')
     await post({ ...(await read(id)), comment: 'theirs' })
     await button(page).click()
-    await page.getByText('Comment: “theirs”. Saving replaces this with your input: Comment.').waitFor()
+    const note = page.getByText(/Saving overwrites someone else’s change: Comment\..* Comment: “theirs”/)
+    await note.waitFor()
+    await page.reload()
+    await note.waitFor()
     expect(await page.getByLabel('Comment').inputValue()).toBe('mine')
     expect((await read(id)).comment).toBe('theirs')
     await button(page).click()
     await page.getByText(/^Silence updated/).waitFor()
     expect((await read(id)).comment).toBe('mine')
+  })
+
+  test('a double tap does not confirm what the first tap has stopped for', async () => {
+    const id = await post({})
+    await using opened = await fixture.open(`/silences/${id}/edit`, { hasTouch: true })
+    const { page } = opened
+    await page.getByLabel('Comment').fill('mine')
+    await post({ ...(await read(id)), comment: 'theirs' })
+    await button(page).click()
+    await page.getByText('Not saved.').waitFor()
+    await page.keyboard.press('Shift')
+    // Both presses are made in one task, so that they are quick on a busy machine too.
+    const isAccepted = await button(page).evaluate((element) => {
+      const tap = { bubbles: true, cancelable: true, pointerType: 'touch' }
+      return [1, 2].map(() => element.dispatchEvent(new PointerEvent('pointerdown', tap)))
+    })
+    expect(isAccepted).toEqual([true, false])
+  })
+
+  test('input during a refused save is kept', async () => {
+    const id = await post({})
+    await using opened = await fixture.open(`/silences/${id}/edit`)
+    const { page } = opened
+    await page.getByLabel('Comment').fill('mine')
+    await post({ ...(await read(id)), comment: 'theirs' })
+    const sent = Promise.withResolvers<Route>()
+    await page.route('**/api/v2/silences', sent.resolve, { times: 1 })
+    await button(page).click()
+    const route = await sent.promise
+    await page.getByRole('combobox', { name: 'Matchers' }).fill('instance="db-1"')
+    await page.getByLabel('Comment').focus()
+    await route.continue()
+    await page.getByText('Not saved.').waitFor()
+    await button(page).click()
+    await page.getByText(/^Silence updated/).waitFor()
+    expect((await all())[0]?.matchers.map(({ value }) => value)).toContain('db-1')
+  })
+
+  test('recreating a colleague’s silence that has expired meanwhile keeps the user’s name', async () => {
+    const id = await post({ createdBy: 'bob' })
+    await using opened = await fixture.open(`/silences/${id}/edit`)
+    const { page } = opened
+    await page.evaluate(() => localStorage.setItem('tocsin-creator', 'ann'))
+    await page.reload()
+    await page.getByLabel('Comment').fill('still needed')
+    await expire(id)
+    await button(page).click()
+    await page.getByText('This silence expired at').waitFor()
+    await button(page).click()
+    await page.getByText(/^Silenced 6 alerts/).waitFor()
+    expect(await all()).toMatchObject([{ createdBy: 'ann' }])
+    expect(await page.evaluate(() => localStorage.getItem('tocsin-creator'))).toBe('ann')
   })
 
   test('a reload keeps the input, and takes over a colleague’s change', async () => {

@@ -2,7 +2,7 @@
 // The Silences page in Chromium, against the built server. Each test is one thing that a person does.
 // @module-tag browser
 
-import type { Locator, Page } from 'playwright-core'
+import type { Locator, Page, Route } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { chooseInView, type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
 
@@ -290,6 +290,43 @@ describe('the actions', () => {
     await expect.poll(() => page.getByText(/^Extended until .*: Quick$/).count()).toBe(3)
     expect(await hoursLeft(id)).toBe(4)
     await expire(id)
+  })
+
+  test('a held key extends once, and Undo of an earlier extension does not take back a later one', async () => {
+    const id = await silence({ matchers: { alertname: 'Twice' } })
+    await using opened = await fixture.open('/silences?search=Twice')
+    const { page } = opened
+    await lines(page).first().focus()
+    for (const key of 'eee') await page.keyboard.down(key)
+    await page.keyboard.up('e')
+    const undo = page.getByRole('button', { name: 'Undo' })
+    const first = await undo.elementHandle()
+    await page.keyboard.press('e')
+    await expect.poll(() => undo.count()).toBe(2)
+    await first?.click()
+    await page.getByText('Nothing changed: changed again since (Twice)').waitFor()
+    expect(await hoursLeft(id)).toBe(3)
+    await expire(id)
+  })
+
+  test('if the server fails, the selection stays, and Undo can be repeated', async () => {
+    const id = await silence({ matchers: { alertname: 'Stays' } })
+    await using opened = await fixture.open('/silences?search=Stays')
+    const { page } = opened
+    await page.route('**/api/v2/silence/*', (route) => route.fulfill({ status: 500, json: 'disk full' }), { times: 1 })
+    await page.getByRole('checkbox').check()
+    await page.getByRole('button', { name: 'Expire 1' }).click()
+    await page.getByText(/disk full.*\(Stays\)/).waitFor()
+    await page.getByRole('button', { name: 'Expire 1' }).click()
+    await expect.poll(async () => (await read(id)).status.state).toBe('expired')
+    const isPost = (route: Route) => route.request().method() === 'POST'
+    await page.route('**/api/v2/silences', (route) => (isPost(route) ? route.abort() : route.continue()))
+    await page.getByRole('button', { name: 'Undo' }).click()
+    await page.getByText('Undo failed.').waitFor()
+    await page.unroute('**/api/v2/silences')
+    await page.getByRole('button', { name: 'Try again' }).press('Enter')
+    await page.getByText('Undone: Stays').waitFor()
+    await expire((await lines(page).first().getAttribute('data-silence')) ?? '')
   })
 
   test('Undo leaves a silence alone that a colleague has changed since', async () => {

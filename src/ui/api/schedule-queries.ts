@@ -1,6 +1,6 @@
 // Reads schedules, and keeps them current.
 
-import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query'
+import { keepPreviousData, type QueryClient, useQuery, useQueryClient } from '@tanstack/react-query'
 import type {
   WireOccurrence,
   WireOccurrences,
@@ -59,6 +59,13 @@ export function useScheduleChange(): <T>(change: (client: ApiClient) => Promise<
       for (const name of ['schedules', 'silences', 'groups'] satisfies QueryName[])
         void queries.invalidateQueries({ queryKey: [name] })
     })
+}
+
+/** Updates the list before it is reloaded, so that the user's next change is based on the saved version. */
+export function showSavedSchedule(queries: QueryClient, saved: WireSchedule): void {
+  queries.setQueryData<readonly WireSchedule[]>(['schedules' satisfies QueryName, schedulesPath], (list) =>
+    list?.map((each) => (each.id === saved.id ? saved : each)),
+  )
 }
 
 function useScheduleResource<T>(path: string) {

@@ -27,7 +27,7 @@ export interface Change {
 }
 
 /** Why a silence was left as it is. `changed` and `replaced` mean that the user has not seen its latest version. */
-export type SkipReason = 'expired' | 'ends later' | 'changed' | 'replaced'
+export type SkipReason = 'expired' | 'ends later' | 'changed' | 'replaced' | 'changed again'
 
 export type ChangeResult =
   | Change
@@ -75,10 +75,14 @@ export function undoChanges(writer: Writer, changes: readonly Change[]): Promise
     change(writer, after, async (current) => {
       if (before === undefined || hasEnded(writer, before)) return expire(writer, current)
       if (hasEnded(writer, current) && after.status.state !== 'expired') return skipped(current, 'expired')
+      const fields = changedFields(before, after)
+      // The server moves the start of a replacement, which is no change by the user.
+      if (changedFields(after, current).some((field) => field !== 'startsAt' && fields.includes(field)))
+        return skipped(current, 'changed again')
       // The user's own later changes of other fields stay. An expired silence is named by its id, too, so that the
       // silence that the server creates in its place belongs to the same schedule.
       const previous = toPostableSilence(before)
-      const restored = Object.fromEntries(changedFields(before, after).map((field) => [field, previous[field]]))
+      const restored = Object.fromEntries(fields.map((field) => [field, previous[field]]))
       const { silence, isChanged } = await post(writer, { ...toPostableSilence(current), ...restored }, current)
       return { kind: 'changed', before: isChanged ? current : silence, after: silence }
     }),

@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro'
 import type { WireSilence } from '../../api/v2/schema.ts'
 import { failureText } from '../api/failure-text.ts'
 import type { QueryName } from '../api/query-names.ts'
-import { type ChangeResult, type SkipReason, undoChanges } from '../api/silence-mutations.ts'
+import { type Change, type ChangeResult, type SkipReason, undoChanges } from '../api/silence-mutations.ts'
 import type { ToastLink } from '../components/toasts/toasts.ts'
 import type { Services } from '../services.tsx'
 import { lineText } from './line-matchers.ts'
@@ -16,7 +16,8 @@ interface Report {
   /** A sentence after the names. */
   readonly note?: string
   readonly link?: ToastLink
-  readonly isUndo?: boolean
+  /** Present if the change is an Undo, which must not be lost with its toast. Repeats it for what has failed. */
+  readonly retryUndo?: () => void
 }
 
 const reasonTexts: Readonly<Record<SkipReason, string>> = {
@@ -24,20 +25,23 @@ const reasonTexts: Readonly<Record<SkipReason, string>> = {
   'ends later': t`ends later`,
   changed: t`changed by someone else`,
   replaced: t`replaced by someone else’s edit`,
+  'changed again': t`changed again since`,
 }
 
-/** Shows one toast for the changed silences, one for those that were left alone, and one for the failures. */
-export function reportChanges(services: Services, results: readonly ChangeResult[], report: Report): void {
+/**
+ * Shows one toast for the changed silences, one for those that were left alone, and one for the failures.
+ * @returns false if there is a failure
+ */
+export function reportChanges(services: Services, results: readonly ChangeResult[], report: Report): boolean {
   const { toasts } = services
-  const { text, note, link, isUndo } = report
+  const { text, note, link, retryUndo } = report
+  const isUndo = retryUndo !== undefined
   refetchSilences(services)
   const changes = results.filter((result) => result.kind === 'changed')
   if (changes.length > 0) {
-    const undo = async (): Promise<void> =>
-      reportChanges(services, await undoChanges(services, changes), { text: t`Undone`, isUndo: true })
     const hasUndo = !isUndo && changes.some(({ before, after }) => before !== after)
     const done = t`${text}: ${namesOf(changes.map(({ after }) => after))}`
-    const action = hasUndo ? { label: t`Undo`, run: () => void undo() } : undefined
+    const action = hasUndo ? { label: t`Undo`, run: () => void undo(services, changes) } : undefined
     toasts.done(note === undefined ? done : t`${done}. ${note}`, action, link)
   }
   const skips = results.filter((result) => result.kind === 'skipped')
@@ -54,11 +58,19 @@ export function reportChanges(services: Services, results: readonly ChangeResult
   }
   const failures = results.filter((result) => result.kind === 'failed')
   const [first] = failures
-  if (first === undefined) return
+  if (first === undefined) return true
   const reason = failureText(first.error)
   const names = namesOf(failures.map(({ silence }) => silence))
   const failure = results.length === 1 ? reason : t`${failures.length} of ${results.length} failed. ${reason}`
-  toasts.failed(isUndo ? t`Undo failed. ${failure} (${names})` : t`${failure} (${names})`)
+  if (isUndo) toasts.failed(t`Undo failed. ${failure} (${names})`, { label: t`Try again`, run: retryUndo })
+  else toasts.failed(t`${failure} (${names})`)
+  return false
+}
+
+async function undo(services: Services, changes: readonly Change[]): Promise<void> {
+  const results = await undoChanges(services, changes)
+  const failed = changes.filter((_, index) => results[index]?.kind === 'failed')
+  reportChanges(services, results, { text: t`Undone`, retryUndo: () => void undo(services, failed) })
 }
 
 /** Refetches the silences, and what depends on them. Does not wait for the responses. */

@@ -1,5 +1,6 @@
 // Ignores the second click of a double click if the first one has put something else under the pointer: the next row
-// of a list, a toast, a dialog or another page. Repeated clicks on a control that stays in its place all count.
+// of a list, a toast, a dialog or another page. Repeated clicks on a control that stays in its place all count,
+// except a double tap on a form's submit button.
 
 import type { Duration } from '../../../model/time/instant.ts'
 
@@ -33,7 +34,8 @@ export function guardDoubleClicks(): void {
     const limit = event.pointerType === 'mouse' ? maxDistance.mouse : maxDistance.touch
     first = last && Math.hypot(event.clientX - last.x, event.clientY - last.y) <= limit ? last : undefined
     isQuick = first !== undefined && event.timeStamp - first.time < doubleClickTime
-    isIgnored = false
+    // A form that stops with a warning keeps its button in place. It can tell a mouse's second click by its `detail`.
+    isIgnored = isQuick && event.pointerType !== 'mouse' && isSubmitButton(first?.element, event.target)
     check(event)
     if (isIgnored || !(event.target instanceof Element)) return
     // A matcher is built from suggestions that follow each other in one place: its name, its operator, its value.
@@ -66,6 +68,10 @@ export function guardDoubleClicks(): void {
 function ignore(event: Event): void {
   event.preventDefault()
   event.stopImmediatePropagation()
+}
+
+function isSubmitButton(pressed: Element | undefined, target: EventTarget | null): boolean {
+  return target instanceof Element && target.closest('[type="submit"]') === pressed
 }
 
 function targetOf(target: Element): Pick<Press, 'element' | 'name'> {

@@ -8,6 +8,8 @@ export interface Shortcut {
   /** Describes the command in a few words. Unique on a page. */
   readonly label: string
   readonly run: () => void
+  /** Whether a key that is held down counts only once. */
+  readonly ignoresRepeat?: boolean
 }
 
 export class Shortcuts {
@@ -28,7 +30,7 @@ export class Shortcuts {
     const shortcut = this.active.value.findLast(({ key }) => key === event.key)
     if (shortcut === undefined) return
     event.preventDefault()
-    shortcut.run()
+    if (!(event.repeat && shortcut.ignoresRepeat)) shortcut.run()
   }
 }
 

@@ -4,9 +4,12 @@
 /** In pixels. */
 const gap = 8
 
+/** The greatest height so far. If the page gave this room back, it would jump whenever a toast disappears. */
+let room = 0
+
 /**
  * Moves the toasts above a bar that they would cover, and publishes their place as `--toast-bottom` and
- * `--toast-height`, for which the page and its dialogs leave room. Returns a function that ends this.
+ * `--toast-height`, for which dialogs leave room. The page leaves `--toast-room`. Returns a function that ends this.
  */
 export function placeToasts(region: HTMLElement | null): (() => void) | undefined {
   if (region === null) return undefined
@@ -17,6 +20,8 @@ export function placeToasts(region: HTMLElement | null): (() => void) | undefine
     const hasDialog = document.querySelector('[data-dialog-overlay]') !== null
     const bar = document.querySelector('[data-selection-bar], [data-submit-bar]')?.getBoundingClientRect()
     const isInTheWay = !hasDialog && bar !== undefined && bar.top < innerHeight && bar.bottom > innerHeight - height
+    room = Math.max(room, height)
+    style.setProperty('--toast-room', `${room}px`)
     style.setProperty('--toast-height', `${height}px`)
     style.setProperty('--toast-bottom', `${isInTheWay ? Math.ceil(innerHeight - bar.top) : 0}px`)
   }

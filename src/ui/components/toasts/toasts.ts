@@ -38,8 +38,10 @@ export class Toasts {
     this.queue.add({ text, isFailure: false, action, link }, { timeout: visibleFor })
   }
 
-  /** Reports a failure. The message stays until the user closes it. */
-  failed(text: string): void {
-    this.queue.add({ text, isFailure: true })
+  /** Reports a failure. The message stays until the user closes it, or the same failure is reported again. */
+  failed(text: string, action?: ToastAction): void {
+    for (const { key, content } of this.queue.visibleToasts)
+      if (content.text === text && content.action === undefined) this.queue.close(key)
+    this.queue.add({ text, isFailure: true, action })
   }
 }

@@ -104,7 +104,10 @@ function DeleteButton({ schedule }: { readonly schedule: WireSchedule }) {
   const undo = (deleted: WireSchedule): void =>
     void write((client) => restoreSchedule(client, deleted)).then(
       () => toasts.done(t`Schedule restored: ${name}`),
-      (error) => toasts.failed(t`Schedule not restored: ${name}. ${reasonText(error)}`),
+      (error) => {
+        const retry = isOutdated(error) ? undefined : { label: t`Try again`, run: () => undo(deleted) }
+        toasts.failed(t`Schedule not restored: ${name}. ${reasonText(error)}`, retry)
+      },
     )
   const remove = (): Promise<void> =>
     write((client) => deleteSchedule(client, schedule)).then(
@@ -114,7 +117,11 @@ function DeleteButton({ schedule }: { readonly schedule: WireSchedule }) {
           : t`Schedule deleted, and its silences expired: ${name}`
         toasts.done(text + leftAloneText(deleted, services), { label: t`Undo`, run: () => undo(deleted) })
       },
-      (error) => toasts.failed(t`Schedule not deleted: ${name}. ${reasonText(error)}`),
+      // After other errors, such as a lost response, the schedule may be gone all the same.
+      (error) =>
+        toasts.failed(
+          isOutdated(error) ? t`Schedule not deleted: ${name}. ${reasonText(error)}` : `${name}: ${failureText(error)}`,
+        ),
     )
   return <WriteButton onWrite={remove}>{t`Delete`}</WriteButton>
 }

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro'
 import type { WireOccurrence } from '../../../features/schedules/schema.ts'
 import { failureText } from '../../api/failure-text.ts'
-import { useScheduleChange } from '../../api/schedule-queries.ts'
+import { useScheduleChange, useSchedules } from '../../api/schedule-queries.ts'
 import { skipOccurrence } from '../../api/schedule-writes.ts'
 import { useMaySilence } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
@@ -20,9 +20,13 @@ export function SkipButton({ occurrence, name }: { readonly occurrence: WireOccu
   const period = periodText(occurrence, clock.now(), useObservable(settings.timeZone))
   const { scheduleID, startsAt, state } = occurrence
   const isOff = isCancelled(occurrence)
+  const { edited = [] } = useSchedules().data?.find(({ id }) => id === scheduleID) ?? {}
+  const loss = edited.some((each) => each.startsAt === startsAt)
+    ? ` · ${t`Restore will not bring back its extension or edits.`}`
+    : ''
   const toggle = (): Promise<void> =>
     write((client) => skipOccurrence(client, { scheduleID, startsAt, isSkipped: !isOff })).then(
-      () => toasts.done(isOff ? t`Restored ${period}: ${name}` : t`Skipped ${period}: ${name}`),
+      () => toasts.done(isOff ? t`Restored ${period}: ${name}` : t`Skipped ${period}: ${name}` + loss),
       (error) => toasts.failed(`${name} · ${period}: ${failureText(error)}`),
     )
   return (

@@ -2,10 +2,10 @@
 
 import { t } from '@lingui/core/macro'
 import { useNavigate } from '@tanstack/react-router'
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { WirePostableSilence } from '../../../api/v2/schema.ts'
 import type { WirePostableSchedule, WireRecurrence, WireSchedule } from '../../../features/schedules/schema.ts'
-import { useScheduleChange, useSchedules } from '../../api/schedule-queries.ts'
+import { showSavedSchedule, useScheduleChange, useSchedules } from '../../api/schedule-queries.ts'
 import { asNewSchedule, saveSchedule } from '../../api/schedule-writes.ts'
 import { useIdentity } from '../../identity/use-identity.ts'
 import { clockTolerance } from '../../page-clock.ts'
@@ -76,20 +76,28 @@ export function ScheduleForm({ edited, initialSilence, initialRecurrence, silenc
     storedTimes.change(fields.times)
     setBase(latest)
   }
+  const hasLeft = useRef(false)
   // A change to a field that the user has changed too waits until the server has refused the save.
   useEffect(() => {
     const latest = edited?.latest
-    if (!edited || !latest || Date.parse(latest.updatedAt) <= Date.parse(edited.base.updatedAt)) return
+    if (hasLeft.current || !edited || !latest || Date.parse(latest.updatedAt) <= Date.parse(edited.base.updatedAt))
+      return
     if (!mergeFields({ content, times }, { base: edited.base, latest }).hasConflict) rebase(latest, edited)
   })
   const leave = (): void => {
+    hasLeft.current = true
     storedTimes.discard()
     edited?.discard()
     void navigate({ to: '/silences/calendar', replace: true })
   }
   const finish = (saved: WireSchedule): undefined => {
     if (silenceDraft !== undefined) discardStoredEdits(silenceDraft)
-    services.toasts.done(t`Schedule saved: ${scheduleName(saved)}` + leftAloneText(saved, services))
+    const known = (edited?.latest?.skipped ?? []).map(({ startsAt }) => startsAt)
+    const moved = saved.skipped?.filter(({ startsAt }) => !known.includes(startsAt)) ?? []
+    const periods = periodsText(moved, services)
+    const skips = moved.length === 0 ? '' : ` · ${t`Skipped: ${periods}`}`
+    services.toasts.done(t`Schedule saved: ${scheduleName(saved)}` + skips + leftAloneText(saved, services))
+    showSavedSchedule(services.queries, saved)
     leave()
   }
 

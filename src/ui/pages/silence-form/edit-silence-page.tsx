@@ -64,47 +64,50 @@ interface Origin {
   readonly base: WireSilence
   /** Whether the server no longer has the silence. */
   readonly isDeleted: boolean
+  /** What someone else has changed. The next save may overwrite that, so a reload must not remove the text. */
+  readonly note: string
 }
 
 function EditSilence({ opened, planned }: EditSilenceProps) {
   const { client, clock, settings } = useServices()
   const name = `silence ${opened.id}`
   const origin = useStoredEdits<Origin>([`origin of ${name}`])
-  const { base = opened, isDeleted = false } = origin.edits
+  const { base = opened, isDeleted = false, note: notice } = origin.edits
   const isRecreated = base.status.state === 'expired' || isDeleted
+  // Whoever recreates a silence is its creator.
+  const creatorOf = ({ status, createdBy }: WireSilence): string =>
+    status.state === 'expired' ? settings.creator.value : createdBy
   // biome-ignore lint/correctness/useExhaustiveDependencies: the times must not move while the form is open
   const initial = useMemo(
     () => ({
       ...draftFromSilence(base, { now: clock.now(), zone: settings.timeZone.value }, planned),
-      // Whoever recreates a silence is its creator.
-      ...(base.status.state === 'expired' && { creator: settings.creator.value }),
+      creator: creatorOf(base),
     }),
     [base],
   )
   const stored = useDraft(initial, [name], base.id)
-  const change = (changed: Partial<SilenceDraft>): void => {
-    origin.change({ base, isDeleted })
-    stored.change(changed)
-  }
-  const discard = (): void => {
-    origin.discard()
-    stored.discard()
-  }
   // The user may go on typing while a request is under way.
   const current = useRef({ stored, base })
   useEffect(() => {
     current.current = { stored, base }
   })
-  const [notice, setNotice] = useState<string>()
+  const change = (changed: Partial<SilenceDraft>): void => {
+    origin.change({ base: current.current.base })
+    current.current.stored.change(changed)
+  }
+  const discard = (): void => {
+    origin.discard()
+    stored.discard()
+  }
 
   const catchUp = async (): Promise<string | undefined> => {
-    setNotice(undefined)
     const latest = await fetchLatestSilence(client, base.id).catch((error: Error) =>
       isNotFound(error) ? undefined : Promise.reject(error),
     )
     if (latest === undefined) {
-      origin.change({ base, isDeleted: true })
-      return t`This silence was deleted. Saving creates a new silence.`
+      const note = t`This silence was deleted. Saving creates a new silence.`
+      origin.change({ base, isDeleted: true, note })
+      return note
     }
     const { stored, base: known } = current.current
     const hasRunOut = latest.status.state === 'expired' && known.status.state !== 'expired'
@@ -115,14 +118,14 @@ function EditSilence({ opened, planned }: EditSilenceProps) {
       now: clock.now(),
       zone: settings.timeZone.value,
     })
-    origin.change({ base: latest, isDeleted: false })
-    stored.change(draft)
+    origin.change({ base: latest, isDeleted: false, note })
+    stored.change(stored.isCreatorTyped ? draft : { ...draft, creator: creatorOf(latest) })
     return note
   }
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a restored draft can be outdated from the beginning
   useEffect(() => {
     // If this fails, the server refuses the outdated draft, and the form catches up then.
-    if (origin.edits.base !== undefined) catchUp().then(setNotice, () => undefined)
+    if (origin.edits.base !== undefined) catchUp().catch(() => undefined)
   }, [])
 
   const scheduleId = scheduleIdOf(base)

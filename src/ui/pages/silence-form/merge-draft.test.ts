@@ -40,7 +40,7 @@ test.each<[string, Partial<SilenceDraft>, Partial<WireSilence>, Partial<WireSile
     { chips: parseFilters(['host="c"']) },
     { matchers: host('b') },
     { matchers: host('c') },
-    'Saving replaces this with your input: Matchers.',
+    'Saving overwrites someone else’s change: Matchers.',
   ],
   [
     'different annotations',

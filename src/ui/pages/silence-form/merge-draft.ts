@@ -69,10 +69,11 @@ export function mergeDraft(draft: SilenceDraft, versions: Versions): Merge {
     .filter((field) => isEdited[field] && field !== 'createdBy')
     .map((each) => fieldNames[each])
   const sentences = [
+    // This comes first, because a long comment would push it out of sight on a phone.
+    overwritten.length > 0 && t`Saving overwrites someone else’s change: ${formatList(overwritten)}.`,
     changed.length > 0 && t`This silence was changed meanwhile. ${changes}.`,
     changed.length === 0 && !isExpired && t`This silence was saved again meanwhile.`,
     isExpired && t`This silence expired at ${formatShortTime(Date.parse(latest.endsAt), now, zone)}.`,
-    overwritten.length > 0 && t`Saving replaces this with your input: ${formatList(overwritten)}.`,
     isExpired ? t`Saving creates a new silence.` : t`Your input has been kept. Check the form, and save again.`,
   ]
   return { draft: merged, note: sentences.filter(Boolean).join(' ') }

@@ -102,7 +102,7 @@ export function SilenceForm({ draftState, replaced, editing, children }: Silence
           <TimeFields
             draftState={draftState}
             errors={errors}
-            hasStart={replaced?.status.state !== 'active'}
+            hasStart={replaced?.status.state !== 'active' || draftState.draft.start !== undefined}
             isNew={replaced === undefined}
           />
         )}

@@ -53,6 +53,10 @@ export function SilencesPage() {
   const [select] = useState(() => (id: string) => setSelectedIds((ids) => ids.symmetricDifference(new Set([id]))))
   const selected = found.items.filter(({ silence }) => selectedIds.has(silence.id))
   const clearSelection = (): void => setSelectedIds(new Set())
+  // After a failure the selection stays, so that the user can try again.
+  const clearIfDone = (isDone: boolean): void => {
+    if (isDone) clearSelection()
+  }
   const actions = useSilenceActions()
   const searchField = useRef<HTMLInputElement>(null)
   const change = (part: Partial<SilencesView>): void => {
@@ -82,11 +86,12 @@ export function SilencesPage() {
       {items === undefined && (
         <p className="quiet">{error === null ? t`Loading silences…` : t`The silences could not be loaded yet.`}</p>
       )}
-      {items !== undefined && found.items.length === 0 && (
+      {items !== undefined && found.items.length + found.partialCount === 0 && (
         <EmptyState view={view} counts={found.counts} onChange={change} />
       )}
       {found.partialCount > 0 && (
         <p>
+          {found.items.length === 0 && t`No exact match.`}{' '}
           <Button variant="text" onClick={() => setWidenedSearch(hasPartial ? undefined : search)}>
             {hasPartial
               ? t`Show only exact matches`
@@ -118,10 +123,10 @@ export function SilencesPage() {
               items={selected}
               label={t`Extend`}
               variant="secondary"
-              onExtend={(extension) => void actions.extend(selected, extension).then(clearSelection)}
+              onExtend={(extension) => void actions.extend(selected, extension).then(clearIfDone)}
             />
             <Button
-              onClick={() => void actions.expire(selected).then(clearSelection)}
+              onClick={() => void actions.expire(selected).then(clearIfDone)}
             >{t`Expire ${selected.length}`}</Button>
           </>
         )}

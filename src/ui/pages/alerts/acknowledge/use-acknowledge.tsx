@@ -2,6 +2,7 @@
 
 import { type ReactNode, Suspense, useRef, useState } from 'react'
 import { breaksPolicy, failureText } from '../../../api/failure-text.ts'
+import type { QueryName } from '../../../api/query-names.ts'
 import { useIdentity } from '../../../identity/use-identity.ts'
 import { lazyPart } from '../../../loading/lazy-part.ts'
 import { useServices } from '../../../services.tsx'
@@ -15,12 +16,12 @@ export type Acknowledge = (fingerprints: readonly string[], hasDialog?: boolean)
 
 /** The caller has to render `dialog`. */
 export function useAcknowledge(): { readonly acknowledge: Acknowledge; readonly dialog: ReactNode } {
-  const { settings, toasts } = useServices()
+  const { queries, settings, toasts } = useServices()
   const identity = useIdentity()
   const known = useAcknowledgements()
   const { save } = useAcknowledgementChanges()
   const [open, setOpen] = useState<ChosenAlerts>()
-  /** The alerts of the requests that have no response yet. A double click would send them twice. */
+  /** The alerts of the requests whose result the list does not show yet. A double click would send them twice. */
   const pending = useRef(new Set<string>())
   const acknowledge: Acknowledge = (selected, hasDialog = false) => {
     if (selected.length === 0) return
@@ -41,6 +42,9 @@ export function useAcknowledge(): { readonly acknowledge: Acknowledge; readonly 
     if (pending.current.has(key)) return
     pending.current.add(key)
     save({ fingerprints, createdBy, skipped })
+      .then(() =>
+        queries.refetchQueries({ queryKey: ['acknowledgements' satisfies QueryName] }, { cancelRefetch: false }),
+      )
       .catch((error) => {
         if (breaksPolicy(error)) setOpen({ fingerprints, skipped, refusal: failureText(error) })
         else toasts.failed(failureText(error))

@@ -67,6 +67,7 @@ export function SilenceList({ items, now, alerts, selected, actions, onSelect }:
     {
       key: 'e',
       label: t`Extend the selection or the silence by 1 h`,
+      ignoresRepeat: true,
       run: () => {
         const chosen = items.filter(({ silence }) => selected.has(silence.id))
         if (chosen.length > 0) void actions.extend(chosen, '1h')

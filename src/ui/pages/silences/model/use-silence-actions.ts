@@ -12,9 +12,10 @@ import { scheduleIdOf } from '../../../silences/wire-silence.ts'
 import { type Extension, extendedEnd, extensionText } from './extension.ts'
 import type { SilenceItem } from './silence-item.ts'
 
+/** Each action resolves with false if a request has failed. */
 export interface SilenceActions {
-  extend(items: readonly SilenceItem[], extension: Extension): Promise<void>
-  expire(items: readonly SilenceItem[]): Promise<void>
+  extend(items: readonly SilenceItem[], extension: Extension): Promise<boolean>
+  expire(items: readonly SilenceItem[]): Promise<boolean>
 }
 
 /** Returns the same object in each rendering, so the memoized lines of the list do not render again. */
@@ -36,7 +37,7 @@ function createSilenceActions(services: Services): SilenceActions {
         results.length === 1 && only?.kind === 'changed'
           ? t`Extended until ${timeText(only.after.endsAt)}`
           : t`Extended ${changedText(results)} ${extensionText[extension]}`
-      reportChanges(services, results, { text })
+      return reportChanges(services, results, { text })
     },
     expire: async (items) => {
       const results = await expireSilences(services, silencesOf(items))
@@ -48,7 +49,7 @@ function createSilenceActions(services: Services): SilenceActions {
       if (next === undefined) return reportChanges(services, results, { text })
       const note = t`The next one is still planned: ${timeText(next.startsAt)}.`
       const link = { label: t`Edit schedule`, href: `#/silences/schedules/${next.scheduleID}` }
-      reportChanges(services, results, { text, note, link })
+      return reportChanges(services, results, { text, note, link })
     },
   }
 }

@@ -4,9 +4,6 @@
 /** In pixels. */
 const gap = 8
 
-/** The greatest height so far. If the page gave this room back, it would jump whenever a toast disappears. */
-let room = 0
-
 /**
  * Moves the toasts above a bar that they would cover, and publishes their place as `--toast-bottom` and
  * `--toast-height`, for which dialogs leave room. The page leaves `--toast-room`. Returns a function that ends this.
@@ -20,7 +17,8 @@ export function placeToasts(region: HTMLElement | null): (() => void) | undefine
     const hasDialog = document.querySelector('[data-dialog-overlay]') !== null
     const bar = document.querySelector('[data-selection-bar], [data-submit-bar]')?.getBoundingClientRect()
     const isInTheWay = !hasDialog && bar !== undefined && bar.top < innerHeight && bar.bottom > innerHeight - height
-    room = Math.max(room, height)
+    // The room never shrinks, or the page would jump whenever a toast disappears.
+    const room = Math.max(height, Number.parseFloat(style.getPropertyValue('--toast-room')) || 0)
     style.setProperty('--toast-room', `${room}px`)
     style.setProperty('--toast-height', `${height}px`)
     style.setProperty('--toast-bottom', `${isInTheWay ? Math.ceil(innerHeight - bar.top) : 0}px`)

@@ -57,7 +57,7 @@ test('the second click of a double click spares the silence that has moved under
 })
 
 test('quick taps on neighbours and on one box all count', async () => {
-  await using opened = await fixture.open('/alerts', phone)
+  await using opened = await fixture.open('/alerts', { ...phone, hasQuickTaps: true })
   const { page } = opened
   const places = await Promise.all([0, 1, 2, 2, 2].map((index) => centreOf(boxes(page).nth(index))))
   for (const place of places) await page.touchscreen.tap(...place)

@@ -13,7 +13,7 @@ export interface PageFixture extends AsyncDisposable {
   readonly router: AlertRouter
   readonly browser: Browser
   /** Opens an address of the page: `/alerts?silenced=true`. */
-  open(address: string, options?: BrowserContextOptions): Promise<OpenPage>
+  open(address: string, options?: PageOptions): Promise<OpenPage>
   /** Posts alerts that fire for an hour. */
   fire(...alerts: readonly FiredAlert[]): Promise<void>
 }
@@ -92,19 +92,27 @@ function postable({ labels, annotations = {}, ends = 60, age = ends < 0 ? 10 : 0
   }
 }
 
+interface PageOptions extends BrowserContextOptions {
+  /** Whether two taps may count as a double tap. Otherwise each stands for itself. */
+  readonly hasQuickTaps?: boolean
+}
+
 /**
  * Playwright clicks faster than a person, so the page would sometimes take two clicks at one place for a double click.
  * Each `click()` first moves the mouse, which this reports as scrolling, after which the page counts anew. `dblclick()`
  * and `mouse.down()` do not move it between the presses.
  */
-function separateClicks(): void {
-  addEventListener('pointermove', (event) => event.pointerType === 'mouse' && dispatchEvent(new Event('wheel')), true)
+function separateClicks(hasQuickTaps: boolean): void {
+  const separate = (): boolean => dispatchEvent(new Event('wheel'))
+  addEventListener('pointermove', (event) => event.pointerType === 'mouse' && separate(), true)
+  if (!hasQuickTaps) addEventListener('touchend', separate, true)
 }
 
 /** Opens a page in a context of its own: nothing is kept from one to the next. */
-export async function openPage(browser: Browser, url: string, options: BrowserContextOptions = {}): Promise<OpenPage> {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...options })
-  await context.addInitScript(separateClicks)
+export async function openPage(browser: Browser, url: string, options: PageOptions = {}): Promise<OpenPage> {
+  const { hasQuickTaps = false, ...contextOptions } = options
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...contextOptions })
+  await context.addInitScript(separateClicks, hasQuickTaps)
   const page = await context.newPage()
   const complaints: string[] = []
   page.on('pageerror', (error) => complaints.push(`threw ${error.message}`))

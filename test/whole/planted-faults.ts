@@ -23,7 +23,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: '> limit.notifications',
   },
   'a withheld resolution hides the next outage': {
-    seed: 9,
+    seed: 46,
     file: 'alerting/notification-log/last-notification.ts',
     right: 'stillFiring === undefined ||',
     wrong: 'true ||',
@@ -137,7 +137,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'void group',
   },
   'a former member of a rota gets no resolution': {
-    seed: 4,
+    seed: 64,
     file: 'alerting/flush/retired-paths.ts',
     right: 'if (pending.length === 0) return true',
     wrong: 'return true',

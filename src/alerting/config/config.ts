@@ -126,6 +126,7 @@ export function* decodeConfig(text: string, options: ParseOptions): Chunked<Deco
   const document = yield* readYamlChunked(text, variables?.expand)
   yield 'long'
   const source = new SourceText(file, text)
+  source.setComments(document.comments)
   const context = new DecodeContext({
     source,
     mode,

@@ -4,7 +4,7 @@ import { member } from '../../platform/schema/field.ts'
 import type { Decoded } from '../../platform/schema/fields/object.ts'
 import { filePath, secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpUrl, secretHttpUrl } from '../../platform/schema/fields/url-fields.ts'
-import { Secret } from '../../platform/schema/secret.ts'
+import { Secret, secretStandIn } from '../../platform/schema/secret.ts'
 import type { ReportIssue } from '../contract.ts'
 import { inheritSecret } from '../inherit-secret.ts'
 import type { SlackConfig } from './schema.ts'
@@ -30,7 +30,8 @@ export function checkSlackGlobals(globals: SlackGlobals, report: ReportIssue): v
   const hasWebhook = globals.slackApiUrl !== undefined || globals.slackApiUrlFile !== ''
   // slack_api_url may equal slack_app_url, because configurations from before slack_app_token existed may still set it
   // to that URL.
-  if (hasApp && hasWebhook && globals.slackApiUrl?.reveal() !== globals.slackAppUrl)
+  const url = globals.slackApiUrl?.reveal()
+  if (hasApp && hasWebhook && url !== globals.slackAppUrl && url !== secretStandIn)
     report('slack_app_token', 'slack_app_token and slack_api_url exclude each other', 'Remove one of the two.')
 }
 
@@ -49,7 +50,8 @@ export function inheritSlack(
     : config.postUpdatesToThread
       ? 'post_updates_to_thread'
       : undefined
-  if (key !== undefined && inherited.apiUrl?.reveal().endsWith(postMethod) !== true)
+  const url = inherited.apiUrl?.reveal() ?? ''
+  if (key !== undefined && !url.endsWith(postMethod) && url !== secretStandIn)
     report(
       key,
       `${key} requires the token of a bot`,

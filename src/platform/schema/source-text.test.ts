@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { SourceText } from './source-text.ts'
+import { readYaml } from './yaml/yaml-reader.ts'
 
 describe('positions', () => {
   const source = new SourceText('a.yml', 'one\ntwo 🙂x\r\n\nlast')
@@ -64,6 +65,7 @@ describe('masking', () => {
 test('the text without secrets has the same lines, and no comments', () => {
   const text = 'a: &x hunter2 # was: swordfish\nb: |\n  # no comment\n  of the file\nc: "# text"\n# end\n'
   const source = new SourceText('a.yml', text)
+  source.setComments(readYaml(text).comments)
   source.mask({ start: 6, end: 13 })
   source.mask({ start: text.indexOf('|'), end: text.indexOf('c:') - 1 })
   expect(source.withoutSecrets()).toBe('a: &x <secret> \nb: <secret>\n\n\nc: "# text"\n\n')

@@ -3,7 +3,6 @@
 
 import { withLineFeeds } from '../../formats/line-feeds.ts'
 import { secretMark } from './secret.ts'
-import { findComments } from './yaml/comments.ts'
 import type { Range } from './yaml/yaml-node.ts'
 
 /** A position in the file. Lines and columns count from 1. Columns count characters. */
@@ -34,6 +33,8 @@ export class SourceText {
   readonly #lineStarts: readonly number[]
   readonly #secrets: Range[] = []
   readonly #isPublic: boolean
+  /** Until the text has been parsed, all of it may be a comment. */
+  #comments: readonly Range[]
   #showsValues = false
 
   /** @param options.isPublic true for a kind of file that has no secrets, whose lines are quoted as they are */
@@ -41,6 +42,7 @@ export class SourceText {
     this.#isPublic = isPublic
     this.file = file
     this.text = withLineFeeds(text)
+    this.#comments = [{ start: 0, end: text.length }]
     const starts = [0]
     for (let i = this.text.indexOf('\n'); i >= 0; i = this.text.indexOf('\n', i + 1)) starts.push(i + 1)
     this.#lineStarts = starts
@@ -61,6 +63,11 @@ export class SourceText {
   /** Masks a part of the text in all lines that `lineAt` returns from now on. */
   mask(range: Range): void {
     if (!this.#isPublic) this.#secrets.push(range)
+  }
+
+  /** Sets the comments that `withoutSecrets` removes: see `YamlDocument.comments`. */
+  setComments(comments: readonly Range[]): void {
+    this.#comments = comments
   }
 
   /** Removes the value at this range from a message if the value is masked. Messages may quote all other values. */
@@ -110,8 +117,11 @@ export class SourceText {
     let result = ''
     let end = 0
     const removed = [
-      ...this.#secrets.map((range) => ({ range, by: secretMark })),
-      ...findComments(this.text).map((range) => ({ range, by: '' })),
+      // An empty value counts as absent, so a placeholder would conflict with a key such as `url_file`.
+      ...this.#secrets
+        .filter(({ start, end }) => !/^(?:""|'')$/.test(this.text.slice(start, end)))
+        .map((range) => ({ range, by: secretMark })),
+      ...this.#comments.map((range) => ({ range, by: '' })),
     ]
     for (const { range, by } of removed.sort((a, b) => a.range.start - b.range.start)) {
       if (range.start < end) continue // A secret inside a larger one, or a comment inside a secret.

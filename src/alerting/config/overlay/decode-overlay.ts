@@ -25,7 +25,8 @@ export function* decodeWithOverlay(
   const { diagnostics } = context
   checkSingleDocument(source)
   const offset = diagnostics.addSource(source)
-  const { root, problems } = yield* readYamlChunked(source.text, variables?.expand, offset)
+  const { root, problems, comments } = yield* readYamlChunked(source.text, variables?.expand, offset)
+  source.setComments(comments)
   for (const problem of problems) diagnostics.report(problem, problem.message, problem.hint)
   if (problems.length === 0 && isEmpty(root)) {
     const hint = 'It adds no fallbacks, logins or other keys. If it should, check how the file is written.'

@@ -39,7 +39,7 @@ export function* limitParsing(parsing: Chunked<YamlDocument>): Chunked<YamlDocum
     message: 'this part is too large to parse',
     hint: 'Check its syntax, or split it into several parts.',
   }
-  return { root: undefined, problems: [{ range: { start: 0, end: 1 }, ...problem }] }
+  return { root: undefined, comments: [], problems: [{ range: { start: 0, end: 1 }, ...problem }] }
 }
 
 /** Returns the limit that a document exceeds when its aliases are expanded, or undefined. */

@@ -39,6 +39,7 @@ export function* decodePart(identity: PartIdentity, text: string, main: DecodedC
   const document = yield* bounds === undefined ? parsing : limitParsing(parsing)
   yield 'long'
   const source = new SourceText(file ?? name, text)
+  source.setComments(document.comments)
   const context = new DecodeContext({
     source,
     mode,

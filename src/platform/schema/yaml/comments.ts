@@ -1,37 +1,50 @@
 // Finds the comments of a YAML text, which may contain secrets such as a former password.
 
+import { CST } from 'yaml'
 import type { Range } from './yaml-node.ts'
 
 /**
- * Returns the positions of all comments, from `#` to the end of the line. Considers each line on its own, which is a
- * hundred times as fast as the lexer of the yaml package. Text in a block scalar that looks like a comment is therefore
- * returned, too.
+ * Collects what has to be removed from a text so that it has no comments, but the same values. It reads the lexemes on
+ * their way to the parser, because lexing a second time would slow down a reload.
  */
-export function findComments(text: string): readonly Range[] {
-  const found: Range[] = []
-  let end = -1
-  for (let mark = text.indexOf('#'); mark >= 0; mark = text.indexOf('#', end + 1)) {
-    const start = text.lastIndexOf('\n', mark) + 1
-    const next = text.indexOf('\n', mark)
-    end = next < 0 ? text.length : next
-    const column = commentIn(text.slice(start, end))
-    if (column >= 0) found.push({ start: start + column, end })
-  }
-  return found
-}
+export class CommentFinder {
+  readonly ranges: Range[] = []
+  readonly #text: string
+  #isScalarNext = false
+  /** The header of a block scalar, such as `|-`, as long as only blank lines and comments have followed its text. */
+  #header: string | undefined
+  #isBelowBlock = false
 
-/** Returns the column at which the comment of a line begins, or -1. */
-function commentIn(line: string): number {
-  let quote = ''
-  for (let i = 0; i < line.length; i++) {
-    const character = line.charAt(i)
-    const isAfterBlank = i === 0 || /\s/.test(line.charAt(i - 1))
-    if (quote !== '') {
-      if (character === quote) quote = ''
-      else if (character === '\\' && quote === '"') i++
-    } else if (character === '#' && isAfterBlank) return i
-    // A quote inside a word, as in `it's`, does not begin a quoted text.
-    else if (/["']/.test(character) && (isAfterBlank || /[[{,]/.test(line.charAt(i - 1)))) quote = character
+  constructor(text: string) {
+    this.#text = text
   }
-  return -1
+
+  /** @param end the offset after the lexeme */
+  add(lexeme: string, end: number): void {
+    if (this.#isScalarNext) {
+      this.#isScalarNext = false
+      this.#isBelowBlock = this.#header !== undefined
+      return
+    }
+    const type = CST.tokenType(lexeme)
+    const start = end - lexeme.length
+    if (type === 'scalar') this.#isScalarNext = true
+    else if (type === 'comment') {
+      // A block with `+` keeps the blank lines below it, so a bare `#` has to mark its end.
+      const endsBlock = this.#isBelowBlock && this.#header?.includes('+') === true
+      this.ranges.push({ start: endsBlock ? start + 1 : start, end })
+    } else if (type === 'space') {
+      // Without the comments below a block, their indentation would become a line of its text.
+      if (this.#isBelowBlock && '#\r\n'.includes(this.#text.charAt(end))) this.ranges.push({ start, end })
+    } else if (type !== 'newline') {
+      this.#header = type === 'block-scalar-header' ? lexeme : undefined
+      this.#isBelowBlock = false
+    }
+  }
+
+  /** Adds all that may be a comment in the rest of the text, which the parser does not read. */
+  addUnread(from: number): void {
+    for (const { 0: found, index } of this.#text.slice(from).matchAll(/#[^\n]*/g))
+      this.ranges.push({ start: from + index, end: from + index + found.length })
+  }
 }

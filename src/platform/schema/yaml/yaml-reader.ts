@@ -17,6 +17,7 @@ import { withLineFeeds } from '../../../formats/line-feeds.ts'
 import { type Chunked, runSync } from '../../event-loop/chunked.ts'
 import type { Finding } from '../diagnostics.ts'
 import { blockScalarText } from './block-scalar.ts'
+import { CommentFinder } from './comments.ts'
 import { CutAfterEscapedQuote, type IndentedText, indentContinuedLines, withoutIndentation } from './continued-lines.ts'
 import { findMarkdownFence } from './markdown-fence.ts'
 import { findForbiddenTab } from './tab-indentation.ts'
@@ -28,7 +29,11 @@ export interface YamlDocument {
   readonly problems: readonly Finding[]
   /** The position of the first syntax error in the text. `problems` may name its cause instead, which is elsewhere. */
   readonly stoppedAt?: number | undefined
+  /** See `CommentFinder`. The positions are without `offset`. After a syntax error, all of the text may be one. */
+  readonly comments: readonly Range[]
 }
+
+type Composed = Document.Parsed & Pick<YamlDocument, 'comments'>
 
 /** Converts the text of a scalar that is a value, and not a key. */
 export type ConvertValue = (text: string, range: Range) => string
@@ -50,6 +55,7 @@ export function* readYamlChunked(written: string, convertValue?: ConvertValue, o
   const text = withLineFeeds(written)
   const refuse = (problems: readonly Finding[]): YamlDocument => ({
     root: undefined,
+    comments: [{ start: 0, end: text.length }],
     problems: problems.map((each) => ({
       ...each,
       range: { start: offset + each.range.start, end: offset + each.range.end },
@@ -69,21 +75,30 @@ export function* readYamlChunked(written: string, convertValue?: ConvertValue, o
   const indented = repaired ?? withoutIndentation(text)
   const composed = indented.text === text ? document : yield* compose(indented.text)
   yield 'long'
-  return convert(composed, { ...indented, originalOffset: (at) => offset + indented.originalOffset(at) }, convertValue)
+  const { originalOffset } = indented
+  return {
+    ...convert(composed, { ...indented, originalOffset: (at) => offset + originalOffset(at) }, convertValue),
+    comments: composed.comments.map(({ start, end }) => ({ start: originalOffset(start), end: originalOffset(end) })),
+  }
 }
 
-function* compose(text: string): Chunked<Document.Parsed> {
+function* compose(text: string): Chunked<Composed> {
   const cuts: CutAfterEscapedQuote[] = []
-  const document = yield* parseFirstDocument(text, (cut) => cuts.push(cut))
+  const comments = new CommentFinder(text)
+  const document = yield* parseFirstDocument(text, comments, (cut) => cuts.push(cut))
   document.errors = document.errors.filter(({ message }) => !ignoredErrors.test(message))
   // The errors after a cut may only follow from it.
   const [cut] = cuts
   if (cut) document.errors.splice(document.errors.filter(({ pos }) => pos[0] < cut.pos[0]).length, 0, cut)
-  return document
+  return Object.assign(document, { comments: comments.ranges })
 }
 
 /** Parses the first document of a text, and does not read the rest. */
-function* parseFirstDocument(text: string, onCut: (cut: CutAfterEscapedQuote) => void): Chunked<Document.Parsed> {
+function* parseFirstDocument(
+  text: string,
+  comments: CommentFinder,
+  onCut: (cut: CutAfterEscapedQuote) => void,
+): Chunked<Document.Parsed> {
   const parser = new Parser()
   // With the failsafe schema, all scalars remain strings. The fields resolve their types later.
   const composer = new Composer({
@@ -95,7 +110,14 @@ function* parseFirstDocument(text: string, onCut: (cut: CutAfterEscapedQuote) =>
     logLevel: 'silent',
   })
   for (const lexeme of new Lexer().lex(text)) {
-    for (const token of parser.next(lexeme)) for (const document of composer.next(token)) return document
+    const start = parser.offset
+    for (const token of parser.next(lexeme)) {
+      for (const document of composer.next(token)) {
+        comments.addUnread(start)
+        return document
+      }
+    }
+    comments.add(lexeme, parser.offset)
     const cut = CutAfterEscapedQuote.in(lexeme, parser.offset)
     if (cut) onCut(cut)
     yield 'short'
@@ -116,7 +138,7 @@ function convert(
   document: Document.Parsed,
   { text, originalOffset }: IndentedText,
   convertValue: ConvertValue = (value) => value,
-): YamlDocument {
+): Pick<YamlDocument, 'root' | 'problems'> {
   const problems: Finding[] = []
   const tab = findForbiddenTab(text, document)
   if (tab !== undefined) {

@@ -42,6 +42,7 @@ import type { Options } from './options.ts'
 import { overlayOptions } from './overlay-options.ts'
 import type { Ports } from './ports.ts'
 import { Readiness } from './readiness.ts'
+import { trackDestinations } from './track-destinations.ts'
 import { openTransports, prepareToSend } from './transports.ts'
 import { openWebAccess } from './web-access.ts'
 
@@ -130,6 +131,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   opened.defer(() => coordinator.close())
   const parts = { ...basics, ...stores, coordinator, membership }
   trackDeliveriesOfOthers({ ...parts, lastResults })
+  trackDestinations({ ...parts, lastResults })
   clock.onStep((by) => {
     for (const part of [alerts, silences, coordinator, notificationLog]) part.clockStepped(by)
   })

@@ -43,6 +43,11 @@ interface IntegrationTraits<C, G> {
    * the service has its limits for each.
    */
   service?(config: C): readonly unknown[]
+  /**
+   * Returns the other options that choose whom a message reaches, or how, such as a channel. A reload that changes one
+   * of them, or of those of `service`, ends the integration's state of failure.
+   */
+  destination?(config: C): readonly unknown[]
   /** How many attempts may run at once at one service, if not `defaultLimit`. */
   readonly maxAtOnce?: number
   /**

@@ -185,7 +185,34 @@ receivers: [{ name: ${name}, webhook_configs: [{ url: '${service.url}' }] }]`
   await server.post('/-/reload')
   await heading(/^tickets has dead letters from a removed integration/)
   expect(await page.getByRole('button', { name: 'Test tickets' }).count()).toBe(0)
+  const removed = page.locator('section', { hasText: 'from a removed integration' })
+  expect(await removed.getByRole('button', { name: 'Send again' }).count()).toBe(0)
+  expect(await removed.getByRole('button', { name: 'Discard' }).count()).toBe(6)
   expect(opened.complaints).toEqual([])
+})
+
+test('a successful test removes the card of a failure, and its result stays open', async () => {
+  const service = await recordingServer(({ body }, response) =>
+    body.includes('TocsinTest') ? response.end() : response.writeHead(429, { 'retry-after': '600' }).end(),
+  )
+  onTestFinished(() => service.close())
+  await using own = await scratchDirectory()
+  const text = `route: { receiver: chat, group_wait: 0s }
+receivers: [{ name: chat, webhook_configs: [{ url: '${service.url}' }] }]`
+  await using server = await startRouter('tocsin', {
+    configFile: await own.write('a.yml', text),
+    directory: own.path,
+    flags: ['--receiver-test.allow=127.0.0.1'],
+  })
+  await server.post('/api/v2/alerts', [{ labels: { alertname: 'DiskFull' } }])
+  await using opened = await openPage(browser, `${server.url}/#/status`)
+  const { page } = opened
+  const card = page.locator('section', { hasText: 'chat is failing' })
+  await card.getByRole('button', { name: 'Test chat' }).click()
+  await page.getByRole('button', { name: 'Send test' }).click()
+  await page.getByText('test succeeded').waitFor()
+  expect(await card.count()).toBe(0)
+  await page.getByRole('dialog').getByText('accepted in').first().waitFor()
 })
 
 test('each state of a receiver has its dot, its text, and a card only if it has a problem', async () => {

@@ -34,6 +34,7 @@ export const liveEvents = [
   'fallback started',
   'fallback ended',
   'notification failed',
+  'receiver tested',
   'config loaded',
   'config refused',
   'kubernetes state changed',
@@ -112,6 +113,9 @@ export class ChangeCounter {
         return true
       case 'notification failed':
         this.#notifications.failed++
+        return true
+      case 'receiver tested':
+        this.#haveReceiversChanged = true
         return true
       case 'notification held':
       case 'fallback started':

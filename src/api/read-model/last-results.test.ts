@@ -48,7 +48,7 @@ function setUp(capacity?: number) {
       lastError: '500',
       attempts: 3,
     })
-  return { clock, results, sent, attempted, failed }
+  return { clock, bus, results, sent, attempted, failed }
 }
 
 test('there is no result before the first notification', () => {
@@ -107,4 +107,19 @@ test('a result is kept for at least a day, and not for ever', async () => {
     found.push(results.find('old', integration)?.result)
   }
   expect(found).toEqual(['sent', undefined])
+})
+
+test('a failure from before a successful test does not return when its notification is given up', () => {
+  const { clock, bus, results, attempted, failed } = setUp()
+  attempted('503', true)
+  clock.step(10)
+  bus.emit({ type: 'receiver tested', integration, error: undefined, author: undefined })
+  // This attempt began before the test.
+  attempted('timed out', true)
+  clock.step(20)
+  failed()
+  expect(results.recordOf(integration)).toEqual({ lastTested: { at: 10 } })
+  attempted('400', false)
+  failed()
+  expect(results.recordOf(integration).lastFailed?.at).toBe(20)
 })

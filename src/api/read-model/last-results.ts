@@ -38,6 +38,11 @@ export interface IntegrationRecord {
   readonly lastSent?: { readonly at: Instant; readonly groupKey: string }
   /** The last success of any other instance of the cluster. The other fields are only about this instance. */
   readonly lastSentByOther?: { readonly at: Instant; readonly groupKey: string }
+  /** The last test that has succeeded. */
+  readonly lastTested?: { readonly at: Instant }
+  /** The last reload that has given it another destination after a failure. */
+  readonly lastChanged?: { readonly at: Instant }
+  /** Removed by a successful test, and by a change of the destination. */
   readonly lastFailed?: {
     readonly at: Instant
     readonly groupKey: string
@@ -47,6 +52,11 @@ export interface IntegrationRecord {
     /** Present if the notification was sent, but without a recipient or a field. */
     readonly isPartial?: true
   }
+}
+
+/** An integration of a receiver. `destination` is equal for those that send to the same place. */
+interface Entry extends Omit<IntegrationRef, 'receiver'> {
+  readonly destination: string
 }
 
 export interface LastResultsOptions {
@@ -73,6 +83,11 @@ export class LastResults implements Disposable {
    */
   #previous: ReadonlyMap<string, NotificationResult> = new Map()
   readonly #records = new Map<string, IntegrationRecord>()
+  /**
+   * When the failure of an integration was last ended, until an attempt that began later fails. A notification may fail
+   * at 10:00 and be given up at 10:05, with the same error. That says nothing about a repair at 10:04.
+   */
+  readonly #repairedAt = new Map<string, Instant>()
   readonly #unsubscribe: readonly (() => void)[]
 
   constructor({ clock, bus, capacity = defaultCapacity }: LastResultsOptions) {
@@ -89,9 +104,15 @@ export class LastResults implements Disposable {
         this.#failed('failed', { ...failed, error: failed.lastError }, failed.reason),
       ),
       bus.on('notification attempted', ({ error, retry, isRemainder, ...attempt }) => {
+        if (error !== undefined) this.#attemptFailed(attempt)
         // While only some recipients are retried, the mail stays one that was sent in part.
         if (error !== undefined && retry === true && !isRemainder)
           this.#failed('retrying', { ...attempt, error }, undefined)
+      }),
+      // A test that fails changes nothing: its labels or the list of allowed addresses may be the cause.
+      bus.on('receiver tested', ({ integration, error }) => {
+        if (error === undefined)
+          this.#endFailure(integration, { ...this.recordOf(integration), lastTested: { at: clock.now() } })
       }),
     ]
   }
@@ -119,6 +140,30 @@ export class LastResults implements Disposable {
     this.#record(integration, { lastSentByOther: { at: Math.min(at, this.#clock.now()), groupKey } })
   }
 
+  /**
+   * Follows a reload. A record moves with its destination to another index. An integration with a new destination keeps
+   * the successes at its index, but not the failure.
+   */
+  reconfigured(receiver: string, before: readonly Entry[], after: readonly Entry[]): void {
+    const refOf = ({ name, index }: Entry): IntegrationRef => ({ receiver, name, index })
+    const without = (entries: readonly Entry[], others: readonly Entry[]) =>
+      entries.filter(
+        ({ index, destination }) => !others.some((it) => it.index === index && it.destination === destination),
+      )
+    const left = without(before, after).map((entry) => ({ ...entry, record: this.recordOf(refOf(entry)) }))
+    for (const entry of left) this.#records.delete(keyOf('', refOf(entry)))
+    for (const entry of without(after, before)) {
+      const moved = left.find(({ destination }) => destination === entry.destination)
+      const replaced = left.find((it) => it.name === entry.name && it.index === entry.index)
+      const isChanged = replaced && !after.some(({ destination }) => destination === replaced.destination)
+      this.#endFailure(
+        refOf(entry),
+        isChanged && !moved ? { ...replaced.record, lastChanged: { at: this.#clock.now() } } : {},
+      )
+      if (moved) this.#record(refOf(entry), moved.record)
+    }
+  }
+
   [Symbol.dispose](): void {
     for (const unsubscribe of this.#unsubscribe) unsubscribe()
   }
@@ -144,7 +189,21 @@ export class LastResults implements Disposable {
     const before = this.find(groupKey, integration)
     const lastSent = before?.result === 'sent' ? before.at : before?.lastSent
     this.#remember(groupKey, integration, { result, at, reason, error, lastSent })
+    if (this.#repairedAt.has(keyOf('', integration))) return
     this.#record(integration, { lastFailed: { at, groupKey, error, ...(reason !== undefined && { reason }) } })
+  }
+
+  #attemptFailed({ integration, took }: Pick<EventOf<'notification attempted'>, 'integration' | 'took'>): void {
+    const key = keyOf('', integration)
+    const now = this.#clock.now()
+    const repairedAt = this.#repairedAt.get(key) ?? 0
+    // The repair is in the future if the clock was set back.
+    if (repairedAt <= now - took || repairedAt > now) this.#repairedAt.delete(key)
+  }
+
+  #endFailure(integration: IntegrationRef, { lastFailed: _, ...rest }: IntegrationRecord): void {
+    this.#records.set(keyOf('', integration), rest)
+    this.#repairedAt.set(keyOf('', integration), this.#clock.now())
   }
 
   #remember(groupKey: string, integration: IntegrationRef, result: NotificationResult): void {

@@ -49,11 +49,15 @@ function wirePolicy(
 function wireRecord({
   lastSent,
   lastSentByOther,
+  lastTested,
+  lastChanged,
   lastFailed,
 }: IntegrationRecord): Omit<WireReceiverRecord['integrations'][number], 'name' | 'index'> {
   return {
     ...(lastSent === undefined ? {} : { lastSent: { ...lastSent, at: isoTime(lastSent.at) } }),
     ...(lastSentByOther && { lastSentByOther: { ...lastSentByOther, at: isoTime(lastSentByOther.at) } }),
+    ...(lastTested && { lastTested: { at: isoTime(lastTested.at) } }),
+    ...(lastChanged && { lastChanged: { at: isoTime(lastChanged.at) } }),
     ...(lastFailed === undefined ? {} : { lastFailed: { ...lastFailed, at: isoTime(lastFailed.at) } }),
   }
 }

@@ -127,6 +127,8 @@ export const WireReceiverRecord = w.component(
         index: w.number,
         lastSent: w.optional(w.object({ at: w.time, groupKey: w.text })),
         lastSentByOther: w.optional(w.object({ at: w.time, groupKey: w.text }), 'The last success of another replica. `lastSent` and `lastFailed` are only about this one.'),
+        lastTested: w.optional(w.object({ at: w.time }), 'The last test that has succeeded.'),
+        lastChanged: w.optional(w.object({ at: w.time }), 'The last reload that has changed its destination after a failure of the receiver.'),
         lastFailed: w.optional(
           w.object({
             at: w.time,
@@ -135,6 +137,7 @@ export const WireReceiverRecord = w.component(
             reason: w.optional(w.text, 'The `reason` label of alertmanager_notifications_failed_total. Absent while the server retries the notification.'),
             isPartial: w.optional(v.literal(true), 'Present if the notification was sent, but without one of its recipients or fields.'),
           }),
+          'A successful test removes it, and so does a reload that changes the destination.',
         ),
       }),
     ),

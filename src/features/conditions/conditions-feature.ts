@@ -20,6 +20,7 @@ const causes = [
   'alert received ended',
   'notification delayed',
   'notification failed',
+  'receiver tested',
   'dead letters changed',
   'fallback started',
   'fallback ended',

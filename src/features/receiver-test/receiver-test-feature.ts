@@ -72,8 +72,9 @@ function testRoute(needs: Needs): TocsinRoute {
           400,
           `${receiver} has no integration ${integrationLabel(parseIntegrationName(body.integration ?? ''))}, only ${names}`,
         )
-      const lastAttempts = new Map(attempts.map((attempt) => [integrationName(attempt), attempt]))
-      for (const { name, index, error } of lastAttempts.values()) {
+      for (const own of Map.groupBy(attempts, integrationName).values()) {
+        // A resolution that is accepted does not make up for an alert that was sent only in part.
+        const { name, index, error } = own.reduce((worst, attempt) => (attempt.error === undefined ? worst : attempt))
         needs.bus.emit({
           type: 'receiver tested',
           integration: { receiver, name, index },

@@ -45,6 +45,7 @@ export const email = defineIntegration({
     config.authXoauth2,
     config.requireTls,
   ],
+  destination: (config) => [config.to, config.hello, config.authIdentity, config.tlsConfig, config.forceImplicitTls],
   // Mail servers commonly allow ten to fifty connections from one client. SubmissionLimit adapts to those that allow
   // fewer.
   maxAtOnce: 5,

@@ -22,6 +22,7 @@ export const jira = defineIntegration({
   keepsIncidents: true,
   config: jiraConfig,
   service: (config) => [config.apiUrl],
+  destination: (config) => [config.project],
   globals: jiraGlobals,
   inherit(config, globals, report) {
     const apiUrl = config.apiUrl ?? globals.jiraApiUrl

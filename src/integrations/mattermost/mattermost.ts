@@ -22,6 +22,7 @@ export const mattermost = defineIntegration({
   key: 'mattermost_configs',
   config: mattermostConfig,
   service: (config) => [config.webhookUrl, config.webhookUrlFile],
+  destination: (config) => [config.channel],
   globals,
   inherit(config, { mattermostWebhookUrl, mattermostWebhookUrlFile }, report) {
     const [webhookUrl, webhookUrlFile] = inheritSecret(

@@ -15,6 +15,7 @@ export const opsgenie = defineIntegration({
   keepsIncidents: true,
   config: opsgenieConfig,
   service: (config) => [config.apiUrl, config.apiKey, config.apiKeyFile],
+  destination: (config) => [config.responders],
   globals: opsgenieGlobals,
   baseUrlKey: 'opsgenie_api_url',
   inherit(config, globals, report) {

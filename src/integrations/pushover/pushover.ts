@@ -23,6 +23,7 @@ export const pushover = defineIntegration({
   key: 'pushover_configs',
   config: pushoverConfig,
   service: (config) => [config.token, config.tokenFile, config.userKey, config.userKeyFile],
+  destination: (config) => [config.device],
   htmlTemplates: ({ html, message }) => (html ? { message } : {}),
   compose: pushoverMessage,
   send,

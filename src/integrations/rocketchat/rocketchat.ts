@@ -14,6 +14,7 @@ export const rocketchat = defineIntegration({
   key: 'rocketchat_configs',
   config: rocketchatConfig,
   service: (config) => [config.apiUrl, config.tokenId, config.tokenIdFile, config.token, config.tokenFile],
+  destination: (config) => [config.channel],
   globals: rocketchatGlobals,
   inherit(config, globals, report) {
     const [tokenId, tokenIdFile] = inheritSecret(

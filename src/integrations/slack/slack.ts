@@ -27,6 +27,7 @@ export const slack = defineIntegration({
     const isApp = appToken !== undefined || appTokenFile !== '' || apiUrl?.reveal().endsWith('/chat.postMessage')
     return [apiUrl, apiUrlFile, appUrl, appToken, appTokenFile, isApp && channel]
   },
+  destination: (config) => [config.channel],
   globals: slackGlobals,
   checkGlobals: checkSlackGlobals,
   inherit: inheritSlack,

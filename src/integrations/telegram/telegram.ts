@@ -15,6 +15,7 @@ export const telegram = defineIntegration({
   key: 'telegram_configs',
   config: telegramConfig,
   service: (config) => [config.apiUrl, config.botToken, config.botTokenFile, config.chatId, config.chatIdFile],
+  destination: (config) => [config.messageThreadId],
   htmlTemplates: ({ parseMode, message }) => (parseMode === 'HTML' ? { message } : {}),
   globals: telegramGlobals,
   inherit(config, globals, report) {

@@ -26,6 +26,7 @@ export const webex = defineIntegration({
   key: 'webex_configs',
   config: webexConfig,
   service: (config) => [config.apiUrl],
+  destination: (config) => [config.roomId],
   globals,
   inherit(config, { webexApiUrl }, report) {
     const apiUrl = config.apiUrl ?? webexApiUrl

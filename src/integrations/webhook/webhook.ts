@@ -19,6 +19,7 @@ export const webhook = defineIntegration({
   key: 'webhook_configs',
   config: webhookConfig,
   service: (config) => [config.url, config.urlFile],
+  destination: (config) => [config.method, config.signingSecret, config.signingSecretFile],
   sendsRawAlerts: true,
   htmlTemplates: ({ body, contentType }) => (typeof body === 'string' && isHtmlType(contentType) ? { body } : {}),
   compose: webhookRequest,

@@ -19,6 +19,7 @@ export const wechat = defineIntegration({
   key: 'wechat_configs',
   config: wechatConfig,
   service: (config) => [config.apiUrl, config.corpId, config.apiSecret, config.apiSecretFile],
+  destination: (config) => [config.agentId, config.toUser, config.toParty, config.toTag],
   globals: wechatGlobals,
   baseUrlKey: 'wechat_api_url',
   inherit: inheritWechat,

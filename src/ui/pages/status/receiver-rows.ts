@@ -6,8 +6,8 @@ type Integration = WireReceiverRecord['integrations'][number]
 
 /**
  * The states of a row in display order. `failing` means that the last notification failed, `failed here` that another
- * replica has delivered since, `partial` that it lost a recipient or a field, `unused` that there was none yet, and
- * `empty` that the receiver has no integrations.
+ * replica has delivered since, `partial` that it lost a recipient or a field, `unused` that there was none yet
+ * with its current destination, and `empty` that the receiver has no integrations.
  */
 const states = ['failing', 'failed here', 'partial', 'working', 'unused', 'empty'] as const
 
@@ -36,12 +36,20 @@ export function hasProblem({ state }: Pick<ReceiverRow, 'state'>): boolean {
 }
 
 /** Whether a result exists, and is later than another one, which need not exist. */
-export function isLater(one: Integration['lastSent'], other: Integration['lastSent']): boolean {
+export function isLater(one: Integration['lastTested'], other: Integration['lastTested']): boolean {
   return one !== undefined && (other === undefined || Date.parse(one.at) > Date.parse(other.at))
 }
 
-function stateOf({ lastSent, lastSentByOther, lastFailed }: Integration): ReceiverRow['state'] {
+function stateOf({
+  lastSent,
+  lastSentByOther,
+  lastTested,
+  lastChanged,
+  lastFailed,
+}: Integration): ReceiverRow['state'] {
   if (lastFailed?.isPartial && lastFailed.at === lastSent?.at) return 'partial'
   if (isLater(lastFailed, lastSent)) return isLater(lastSentByOther, lastFailed) ? 'failed here' : 'failing'
-  return (lastSent ?? lastSentByOther) === undefined ? 'unused' : 'working'
+  return [lastSent, lastSentByOther, lastTested].some((each) => each && !isLater(lastChanged, each))
+    ? 'working'
+    : 'unused'
 }

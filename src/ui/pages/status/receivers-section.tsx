@@ -3,7 +3,6 @@
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
-import { useState } from 'react'
 import { integrationLabel } from '../../../model/integration-name.ts'
 import { quoteRegexp } from '../../../model/matchers/matcher-sets.ts'
 import { useReceiverRecords } from '../../api/queries.ts'
@@ -13,12 +12,13 @@ import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { TextWithLinks } from '../../components/text/safe-link.tsx'
 import { Age } from '../../components/time/times.tsx'
 import { useIdentity } from '../../identity/use-identity.ts'
-import { ReceiverTestDialog, type TestTarget } from './deliveries/receiver-test-dialog.tsx'
+import { type TestTarget, useReceiverTest } from './deliveries/receiver-test-dialog.tsx'
 import { isLater, type ReceiverRow, receiverRows } from './receiver-rows.ts'
 import classes from './status-page.module.css'
 
 export function ReceiversSection() {
   const { data, error } = useReceiverRecords()
+  const [onTest, dialog] = useReceiverTest()
   return (
     <TitledCard title={t`Receivers`} note={t`since the server started`}>
       {data === undefined ? (
@@ -26,15 +26,20 @@ export function ReceiversSection() {
       ) : (
         <CardTable label={t`Receivers`} columns={[t`Receiver`, t`Integration`, t`Last result`]} corner="">
           {receiverRows(data).map((row) => (
-            <Row key={JSON.stringify([row.receiver, row.integration?.name, row.integration?.index])} {...row} />
+            <Row
+              key={JSON.stringify([row.receiver, row.integration?.name, row.integration?.index])}
+              {...row}
+              onTest={onTest}
+            />
           ))}
         </CardTable>
       )}
+      {dialog}
     </TitledCard>
   )
 }
 
-function Row(row: ReceiverRow) {
+function Row({ onTest, ...row }: ReceiverRow & { readonly onTest: (target: TestTarget) => void }) {
   const { receiver, integration, onCall, state } = row
   return (
     <tr data-state={state}>
@@ -50,7 +55,7 @@ function Row(row: ReceiverRow) {
         <LastResult {...row} />
       </td>
       <td>
-        <ReceiverActions receiver={receiver} integration={integration} />
+        <ReceiverActions receiver={receiver} integration={integration} onTest={onTest} />
       </td>
     </tr>
   )
@@ -58,7 +63,8 @@ function Row(row: ReceiverRow) {
 
 function LastResult({ integration, onCall, state }: ReceiverRow) {
   if (integration === undefined) return onCall === undefined ? t`notifies no one` : t`${onCall} is on call`
-  const { lastSent, lastSentByOther, lastFailed } = integration
+  const { lastSent, lastSentByOther, lastTested, lastChanged, lastFailed } = integration
+  const isTested = state === 'working' && [lastSent, lastSentByOther].every((each) => isLater(lastTested, each))
   return (
     <>
       {state === 'failing' && <span className="critical-text">{t`failing`} · </span>}
@@ -73,6 +79,18 @@ function LastResult({ integration, onCall, state }: ReceiverRow) {
       ) : (
         <Trans>
           sent <Age at={lastSent.at} /> ago
+        </Trans>
+      )}
+      {isTested && lastTested && (
+        <Trans>
+          {' '}
+          · test succeeded <Age at={lastTested.at} /> ago
+        </Trans>
+      )}
+      {state === 'unused' && lastChanged && (
+        <Trans>
+          {' '}
+          · destination changed <Age at={lastChanged.at} /> ago
         </Trans>
       )}
       {state === 'working' && lastFailed !== undefined && (
@@ -93,13 +111,20 @@ function LastResult({ integration, onCall, state }: ReceiverRow) {
 export function ReceiverActions({
   receiver,
   integration,
-}: Pick<TestTarget, 'receiver'> & { readonly integration: TestTarget['integration'] | undefined }) {
-  const [isOpen, setOpen] = useState(false)
+  onTest,
+}: Pick<TestTarget, 'receiver'> & {
+  readonly integration: TestTarget['integration'] | undefined
+  readonly onTest: (target: TestTarget) => void
+}) {
   const mayTest = useIdentity()?.role === 'admin' && integration !== undefined
   return (
     <span className={classes.actions}>
       {mayTest && (
-        <Button variant="text" aria-label={t`Test ${receiver}`} onClick={() => setOpen(true)}>{t`Test`}</Button>
+        <Button
+          variant="text"
+          aria-label={t`Test ${receiver}`}
+          onClick={() => onTest({ receiver, integration })}
+        >{t`Test`}</Button>
       )}
       <Link
         className={buttonClass('text')}
@@ -107,9 +132,6 @@ export function ReceiverActions({
         search={{ receiver: [receiver] }}
         aria-label={t`History of ${receiver}`}
       >{t`History`}</Link>
-      {mayTest && isOpen && (
-        <ReceiverTestDialog receiver={receiver} integration={integration} onClose={() => setOpen(false)} />
-      )}
     </span>
   )
 }

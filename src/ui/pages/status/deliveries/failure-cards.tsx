@@ -22,6 +22,7 @@ import { useServices } from '../../../services.tsx'
 import { Ago, ReceiverActions } from '../receivers-section.tsx'
 import classes from '../status-page.module.css'
 import { byError, type Failure, findFailures } from './failures.ts'
+import { type TestTarget, useReceiverTest } from './receiver-test-dialog.tsx'
 
 const path = 'api/tocsin/v1/dead-letters'
 
@@ -31,9 +32,20 @@ export function FailureCards() {
   const failures = records ? findFailures(records, letters) : []
   // Many cards have to be short, so that one sees at a glance what is failing.
   const maxLetters = failures.length > 3 ? 1 : 5
-  return failures.map((failure) => (
-    <FailureCard key={targetLabel(failure.receiver, failure.integration)} {...failure} maxLetters={maxLetters} />
-  ))
+  const [onTest, dialog] = useReceiverTest()
+  return (
+    <>
+      {failures.map((failure) => (
+        <FailureCard
+          key={targetLabel(failure.receiver, failure.integration)}
+          {...failure}
+          maxLetters={maxLetters}
+          onTest={onTest}
+        />
+      ))}
+      {dialog}
+    </>
+  )
 }
 
 function FailureCard({
@@ -43,7 +55,8 @@ function FailureCard({
   current,
   letters,
   maxLetters,
-}: Failure & { readonly maxLetters: number }) {
+  onTest,
+}: Failure & { readonly maxLetters: number; readonly onTest: (target: TestTarget) => void }) {
   const [shown, more] = useFirstRows(letters, maxLetters)
   const errors = byError(shown, current?.error)
   const titles: Partial<Record<Failure['state'], string>> = {
@@ -72,7 +85,13 @@ function FailureCard({
       title={titles[state] ?? t`${receiver} has dead letters`}
       note={note}
       severity={state === 'failing' ? 'critical' : 'warning'}
-      actions={<ReceiverActions receiver={receiver} integration={state === 'removed' ? undefined : integration} />}
+      actions={
+        <ReceiverActions
+          receiver={receiver}
+          integration={state === 'removed' ? undefined : integration}
+          onTest={onTest}
+        />
+      }
     >
       {Array.from(errors, ([error, own], index) => (
         <Fragment key={error}>
@@ -90,7 +109,7 @@ function FailureCard({
             )}
           </div>
           {own.map((letter) => (
-            <Letter key={letter.id} letter={letter} shownError={error} />
+            <Letter key={letter.id} letter={letter} shownError={error} canResend={state !== 'removed'} />
           ))}
         </Fragment>
       ))}
@@ -99,7 +118,12 @@ function FailureCard({
   )
 }
 
-function Letter({ letter, shownError }: { readonly letter: WireDeadLetter; readonly shownError: string }) {
+interface LetterProps {
+  readonly letter: WireDeadLetter
+  readonly canResend: boolean
+}
+
+function Letter({ letter, shownError, canResend }: LetterProps & { readonly shownError: string }) {
   const { refusedAt, error, alerts, alertCount, truncatedAlerts } = letter
   const isAdmin = useIdentity()?.role === 'admin'
   const listed = alerts.length
@@ -119,7 +143,7 @@ function Letter({ letter, shownError }: { readonly letter: WireDeadLetter; reado
               failed <Age at={refusedAt} /> ago
             </Trans>
           </span>{' '}
-          {isAdmin && <Actions letter={letter} />}
+          {isAdmin && <Actions letter={letter} canResend={canResend} />}
         </>
       }
     >
@@ -130,7 +154,7 @@ function Letter({ letter, shownError }: { readonly letter: WireDeadLetter; reado
   )
 }
 
-function Actions({ letter: { id, receiver } }: { readonly letter: WireDeadLetter }) {
+function Actions({ letter: { id, receiver }, canResend }: LetterProps) {
   const { client, queries, toasts } = useServices()
   const { mutate, isPending } = useMutation({
     mutationFn: (action: () => Promise<void>) => action(),
@@ -145,7 +169,7 @@ function Actions({ letter: { id, receiver } }: { readonly letter: WireDeadLetter
   const discard = (): Promise<void> => client.request(`${path}?${new URLSearchParams({ id })}`, { method: 'DELETE' })
   return (
     <span className={classes.letterActions}>
-      <Button variant="text" disabled={isPending} onClick={() => mutate(resend)}>{t`Send again`}</Button>
+      {canResend && <Button variant="text" disabled={isPending} onClick={() => mutate(resend)}>{t`Send again`}</Button>}
       <Button variant="text" disabled={isPending} onClick={() => mutate(discard)}>{t`Discard`}</Button>
     </span>
   )

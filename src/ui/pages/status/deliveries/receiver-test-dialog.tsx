@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { useMutation } from '@tanstack/react-query'
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { WireReceiverTest, WireTestAttempt } from '../../../../features/receiver-test/schema.ts'
 import { integrationLabel, integrationName } from '../../../../model/integration-name.ts'
 import { parseMatchers } from '../../../../model/matchers/matcher-parser.ts'
@@ -21,7 +21,17 @@ export interface TestTarget {
   readonly integration: Pick<WireTestAttempt, 'name' | 'index'>
 }
 
-export function ReceiverTestDialog({ receiver, integration, onClose }: TestTarget & { readonly onClose: () => void }) {
+/**
+ * Returns the function that opens the dialog, and the dialog. It does not belong to the card with the button, because a
+ * successful test removes that card.
+ */
+export function useReceiverTest(): readonly [open: (target: TestTarget) => void, dialog: ReactNode] {
+  const [target, setTarget] = useState<TestTarget>()
+  const dialog = target && <ReceiverTestDialog {...target} onClose={() => setTarget(undefined)} />
+  return [setTarget, dialog]
+}
+
+function ReceiverTestDialog({ receiver, integration, onClose }: TestTarget & { readonly onClose: () => void }) {
   const own = integrationName(integration)
   const [scope, setScope] = useState(own)
   const choices = [

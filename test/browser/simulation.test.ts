@@ -234,3 +234,32 @@ receivers:
   await chat.getByText('Hello again').first().waitFor()
   expect(loaded.filter((url) => url.includes('tracker'))).toEqual([])
 })
+
+test('a receiver with another setting is named, although the notifications are the same', async () => {
+  await using opened = await fixture.open('/simulation')
+  const { page } = opened
+  await editorOf(page).waitFor()
+  await upload(page, `${dropping('web')}        max_alerts: 50`)
+  await button(page, 'Simulate').click()
+  await page.getByText('Receivers whose settings differ from the running configuration: on-call').waitFor()
+  expect(await page.getByText('No difference.').count()).toBe(0)
+})
+
+test('the tab Messages shows no earlier message for another receiver, or after an error', async () => {
+  await using opened = await fixture.open('/simulation')
+  const { page } = opened
+  await editorOf(page).waitFor()
+  await upload(page, `${dropping('web')}  - { name: chat, slack_configs: [{ api_url: 'https://slack.example' }] }`)
+  await page.getByRole('tab', { name: 'Messages' }).click()
+  await page.getByRole('article', { name: 'webhook' }).waitFor()
+  const held = Promise.withResolvers<void>()
+  await page.route(/receiver=chat/, (route) => held.promise.then(() => route.continue()))
+  await page.getByRole('combobox', { name: 'Receiver' }).selectOption('chat')
+  expect(await page.getByRole('article').count()).toBe(0)
+  held.resolve()
+  await page.getByRole('article', { name: 'slack' }).waitFor()
+  await editorOf(page).press('Control+End')
+  await page.keyboard.insertText(' oops')
+  await page.getByRole('tabpanel').getByRole('alert').waitFor()
+  expect(await page.getByRole('article').count()).toBe(0)
+})

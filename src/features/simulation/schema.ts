@@ -77,6 +77,16 @@ export const WireComposeFailure = w.component('ComposeFailure', undefined, {
 })
 export type WireComposeFailure = w.Json<typeof WireComposeFailure>
 
+export const WireReceiverChanges = w.component(
+  'ReceiverChanges',
+  'How the receivers differ from those of the same names in the running configuration. Secrets and template files are not compared.',
+  {
+    changed: w.about(w.list(w.text), 'The receivers with other settings, including those that they inherit from `global`.'),
+    withSecrets: w.about(w.list(w.text), 'The receivers for which the configuration has secrets, such as a URL, in place of `<secret>`. These may have changed.'),
+  },
+)
+export type WireReceiverChanges = w.Json<typeof WireReceiverChanges>
+
 export const caveatNames = ['config changed', 'receivers failed', 'cluster', 'older alerts', 'overrides', 'escalate now'] as const
 
 export const WireSimulation = w.component(
@@ -101,6 +111,7 @@ export const WireSimulation = w.component(
       w.list(WireComposeFailure),
       'The integrations whose messages cannot be composed, mostly because of a template. With `compare_with=running`, only new errors.',
     ),
+    settings: w.optional(WireReceiverChanges, 'Absent if the running configuration is not known, as with `--history.file`.'),
     caveats: w.about(w.list(v.picklist(caveatNames)), 'What may cause differences that the configuration does not cause. Empty with `compare_with=running`.'),
   },
 )

@@ -1,14 +1,18 @@
 // The jobs of the child processes for uploaded configurations. SimulationWorkers starts them, and answers their calls.
 
+import type { Config } from '../../alerting/config/config.ts'
 import { parseMatchers } from '../../model/matchers/matcher-parser.ts'
 import { reportIfBug } from '../../platform/bug-reports.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { CallBack } from '../../platform/event-loop/workers/worker-protocol.ts'
 import { fromCloneableConfig } from '../../platform/network/cloneable-config.ts'
-import type { SimulationJobs } from './api/simulation-workers.ts'
+import { ConfigError } from '../../platform/schema/config-error.ts'
+import type { SimulationJobs, Upload } from './api/simulation-workers.ts'
+import { compareReceivers } from './compare-receivers.ts'
 import { previewReceiver } from './preview/preview-receiver.ts'
 import { type HistorySource, searchAll } from './replay/history-source.ts'
 import { simulateHistory } from './replay/simulate-history.ts'
+import type { Baseline } from './schema.ts'
 import { serverOf } from './server-calls.ts'
 import { checkUpload, decodeUpload, withPartsInForce } from './uploaded-config.ts'
 
@@ -40,19 +44,36 @@ export function uploadJobs(clock: Pick<Clock, 'now'>): SimulationJobs {
         externalURL,
       )
     }),
-    simulateUpload: withSmallResult(async ({ from, to, timeout, isClustered, running, ...upload }, callBack) => {
-      const config = withPartsInForce(decodeUpload(upload), upload)
-      return simulateHistory({
-        config,
-        running: running && withPartsInForce(decodeUpload(running), running),
-        history: { ...serverSource(callBack), isClustered },
-        from,
-        to,
-        timeout,
-        clock,
-        onProgress: serverOf(callBack).send,
-      })
-    }),
+    simulateUpload: withSmallResult(
+      async ({ from, to, timeout, isClustered, baseline, running, printed, ...upload }, callBack) => {
+        const config = withPartsInForce(decodeUpload(upload), upload)
+        const copy = decodeCopy(running, baseline)
+        const result = await simulateHistory({
+          config,
+          running: baseline === 'running' ? copy : undefined,
+          history: { ...serverSource(callBack), isClustered },
+          from,
+          to,
+          timeout,
+          clock,
+          onProgress: serverOf(callBack).send,
+        })
+        return { ...result, ...(copy && { settings: compareReceivers(config, printed, copy) }) }
+      },
+    ),
+  }
+}
+
+/**
+ * Hiding secrets can make a valid file invalid, for example if one has an anchor that is used elsewhere. A comparison
+ * with what was sent then works without the copy.
+ */
+function decodeCopy(running: Upload, baseline: Baseline): Config | undefined {
+  try {
+    return withPartsInForce(decodeUpload(running), running)
+  } catch (error) {
+    if (baseline === 'sent' && error instanceof ConfigError) return undefined
+    throw error
   }
 }
 

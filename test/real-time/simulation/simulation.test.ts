@@ -63,6 +63,20 @@ test.each([
   expect(JSON.parse(output)).toMatchObject({ events: 60, total: unchanged })
 })
 
+test('the command names the receivers whose settings differ from those of the server', async () => {
+  const [program = '', ...args] = serverCommand
+  const run = async (more: string) => {
+    const file = await scratch.write(
+      'new.yml',
+      `${route}receivers: [{ name: a, webhook_configs: [{ url: 'http://other'${more} }] }]`,
+    )
+    const flags = [`--config.file=${file}`, `--alertmanager.url=${router.url}`]
+    return execFileSync(program, [...args, 'simulate', ...flags], { encoding: 'utf8' })
+  }
+  expect(await run('')).toContain('No difference.\nNot compared: template files, and secrets such as webhook URLs.')
+  expect(await run(', max_alerts: 50')).toContain('sent.\nReceivers whose settings differ from those on the server: a.')
+})
+
 test('the configuration in force can be simulated without its secrets, and has its templates', async () => {
   const { text } = (await router.get('/api/tocsin/v1/simulation/config')) as { readonly text: string }
   expect(text).not.toContain('hidden')

@@ -1,7 +1,8 @@
 // Simulates a configuration with the history of a server or a file, and prints the result.
 
 import { type LoadOptions, loadWithoutCredentials } from '../../../alerting/config/load-config.ts'
-import { openHistoryFile } from '../../../features/simulation/replay/history-file.ts'
+import { compareReceivers } from '../../../features/simulation/compare-receivers.ts'
+import { type OpenedHistory, openHistoryFile } from '../../../features/simulation/replay/history-file.ts'
 import { UnusableHistoryError } from '../../../features/simulation/replay/history-source.ts'
 import { simulateHistory } from '../../../features/simulation/replay/simulate-history.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
@@ -37,11 +38,11 @@ export async function runSimulation(options: RunSimulationOptions, io: CliIo): P
   const print = progressPrinter(io, clock)
   const { config } = await loadWithoutCredentials(configFile, options)
   try {
-    await using history = await (historyFile === ''
+    await using history: OpenedHistory & { readonly printed?: string } = await (historyFile === ''
       ? serverHistory(await options.connect(), clock.now())
       : openHistoryFile(historyFile, clock))
     const to = Math.min(options.to, history.end)
-    const result = await simulateHistory({
+    const replayed = await simulateHistory({
       config,
       history,
       from: to - last,
@@ -55,6 +56,7 @@ export async function runSimulation(options: RunSimulationOptions, io: CliIo): P
             : `Simulating ${configFile}: ${Math.floor(fraction * 100)} %`,
         ),
     })
+    const result = { ...replayed, ...(history.printed && { settings: compareReceivers(config, history.printed) }) }
     io.stdout(isJson ? `${JSON.stringify(result, undefined, 2)}\n` : simulationReport(result, options.localTime))
     return result.stopped === undefined && result.failures.length === 0 ? 0 : 1
   } catch (error) {

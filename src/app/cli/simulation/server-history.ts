@@ -9,11 +9,15 @@ import type { ApiClient, Parameters } from '../client/api-client.ts'
 import { toMatcher } from '../output/format-silences.ts'
 import { wireTime } from '../read-arguments.ts'
 
-/** Disposing of the result closes the client. */
-export async function serverHistory(api: ApiClient, now: Instant): Promise<OpenedHistory> {
-  const { cluster } = await api.get<WireStatus>('api/v2/status', { key: 'cluster' })
+/** Disposing of the result closes the client. `printed` is the server's configuration. */
+export async function serverHistory(
+  api: ApiClient,
+  now: Instant,
+): Promise<OpenedHistory & { readonly printed: string }> {
+  const { cluster, config } = await api.get<WireStatus>('api/v2/status', { key: 'cluster' })
   return {
     end: now,
+    printed: config.original,
     isClustered: cluster.peers.length > 1,
     async *entries({ kinds, from, to }) {
       const query: Parameters = [

@@ -27,15 +27,25 @@ const caveats = {
   'escalate now': 'Someone used Escalate now. That is not replayed, so its notifications may appear as differences.',
 }
 
+const notCompared = {
+  withServer: 'Not compared: template files, and secrets such as webhook URLs.',
+  withFile: 'Not compared: the settings of receivers, such as addresses and texts. That needs a running server.',
+}
+
 /** The summary, and then the differences from the most to the least important. */
 export function simulationReport(result: WireSimulation, localTime: (time: string) => string): string {
-  const { from, to, events, stopped, total, receivers, hours, failures } = result
+  const { from, to, events, stopped, total, receivers, hours, failures, settings } = result
+  const { changed = [] } = settings ?? {}
   const summary = [
     `Replayed ${events} events from ${localTime(from)} to ${localTime(to)}.`,
     ...(stopped === undefined ? [] : [stops[stopped]]),
     `Notifications: ${total.sent} were sent, ${total.simulated} would have been sent${describeChange(total)}.`,
     ...escalationLines(result),
-    ...(differs(total) || failures.length > 0 ? [] : ['No difference.']),
+    ...(differs(total) || failures.length + changed.length > 0 ? [] : ['No difference.']),
+    ...(changed.length === 0
+      ? []
+      : [`Receivers whose settings differ from those on the server: ${changed.join(', ')}.`]),
+    ...(differs(total) ? [] : [settings ? notCompared.withServer : notCompared.withFile]),
   ]
   const sections = [
     summary,

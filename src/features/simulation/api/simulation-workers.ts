@@ -83,8 +83,10 @@ export type SimulationJobs = {
   ): Promise<WirePreview>
   simulateUpload(
     input: Upload &
-      Pick<SimulationRequest, 'from' | 'to'> & {
-        readonly running: Upload | undefined
+      Omit<SimulationRequest, 'text'> & {
+        readonly running: Upload
+        /** See `Config.original`. */
+        readonly printed: string
         readonly timeout: Duration
         readonly isClustered: boolean
       },
@@ -156,17 +158,24 @@ export class SimulationWorkers implements AsyncDisposable {
 
   /** Also rejects if the configuration is invalid. */
   simulate(
-    { text, baseline, ...range }: SimulationRequest,
+    { text, ...request }: SimulationRequest,
     signal: AbortSignal,
     onProgress: (progress: WireSimulationProgress) => void,
   ): Promise<WireSimulation> {
-    const { isClustered } = this.#options
-    const running = baseline === 'running' ? this.inForce({ prefersDefaults: true }) : undefined
-    const input = { ...range, ...this.#upload(text), running, timeout: maxSimulationTime, isClustered: isClustered() }
+    const { isClustered, config } = this.#options
+    const running = this.inForce({ prefersDefaults: true })
+    const input = {
+      ...request,
+      ...this.#upload(text),
+      running,
+      printed: config().original(),
+      timeout: maxSimulationTime,
+      isClustered: isClustered(),
+    }
     return this.#simulations.run('simulateUpload', input, {
       signal,
       onCall: this.answerCalls(onProgress),
-      maxTime: (running ? 2 : 1) * maxSimulationTime + minute,
+      maxTime: (request.baseline === 'running' ? 2 : 1) * maxSimulationTime + minute,
       isLarge: true,
     })
   }

@@ -18,6 +18,15 @@ export function writeYaml(value: YamlValue): string {
   return block(root, { column: 0, margin: isBlockCollection(root) ? '' : step })
 }
 
+/** Returns a text that `writeYaml` has printed, with Tocsin's own keys no longer commented out. */
+export function withExtensions(printed: string): string {
+  const section = new RegExp(`^([ -]*)${extensionHeading}( *)(# .*\\n(?:\\2# .*\\n)*)(?:\\2\\{\\}\\n)?`, 'gm')
+  // Such a key may contain further ones.
+  return printed.replace(section, (_, lead: string, _margin, lines: string) =>
+    withExtensions(lead + lines.replace(/^( *)# /gm, '$1')),
+  )
+}
+
 function isBlockCollection(node: Layout): boolean {
   return 'flow' in node && !node.flow
 }

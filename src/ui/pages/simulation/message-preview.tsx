@@ -16,33 +16,32 @@ const titlePath = /(?:^|\.)(?:title|subject|summary|entity_display_name)$/i
 const textPath = /(?:^|\.)(?:text|pretext|description|message|state_message|markdown|content|body|alerts|value)$/i
 const dataPath = /(?:labels|annotations)\./i
 
+type CaseName = WirePreview['cases'][number]['name']
+
 export function MessagePreview({ yaml }: { readonly yaml: string }) {
   const [receiver, setReceiver] = useState('')
-  const [shown, setShown] = useState<WirePreview['cases'][number]['name']>('several')
-  const { answer: preview, failure } = useAnswerTo<WirePreview>(
+  const [shown, setShown] = useState<CaseName>('several')
+  const { answer, last, failure } = useAnswerTo<WirePreview>(
     `api/tocsin/v1/receivers/preview?receiver=${encodeURIComponent(receiver)}`,
     yaml,
   )
-  const problem = failure !== undefined && (
-    <p role="alert" className={`critical-text ${classes.problem}`}>
-      {failure}
-    </p>
-  )
-  if (preview === undefined) return problem || <p className="quiet">{t`Rendering the messages…`}</p>
-  const names = preview.missing.join(', ')
-  const sources = {
-    firing: t`These alerts are currently firing.`,
-    history: t`These alerts are from the history.`,
-    samples: t`These are sample alerts.`,
-  }
+  const pending =
+    failure === undefined ? (
+      <p className="quiet">{t`Rendering the messages…`}</p>
+    ) : (
+      <p role="alert" className={`critical-text ${classes.problem}`}>
+        {failure}
+      </p>
+    )
+  if (last === undefined) return pending
   return (
     <>
       <div className={classes.choices}>
         <SelectField
           label={t`Receiver`}
-          value={receiver || preview.receiver}
+          value={receiver || last.receiver}
           onChange={setReceiver}
-          options={preview.receivers.map((name) => ({ value: name, text: name }))}
+          options={last.receivers.map((name) => ({ value: name, text: name }))}
         />
         <ChoiceGroup
           label={t`Alerts`}
@@ -57,7 +56,28 @@ export function MessagePreview({ yaml }: { readonly yaml: string }) {
           ]}
         />
       </div>
-      {problem}
+      {answer ? <Messages preview={answer} shown={shown} yaml={yaml} /> : pending}
+    </>
+  )
+}
+
+function Messages({
+  preview,
+  shown,
+  yaml,
+}: {
+  readonly preview: WirePreview
+  readonly shown: CaseName
+  readonly yaml: string
+}) {
+  const names = preview.missing.join(', ')
+  const sources = {
+    firing: t`These alerts are currently firing.`,
+    history: t`These alerts are from the history.`,
+    samples: t`These are sample alerts.`,
+  }
+  return (
+    <>
       <p className="quiet">
         {sources[preview.source]} {preview.hasCopy && t`The second alert is an altered copy of the first.`}{' '}
         {/(?:body|payload|form|headers|subject): *['"]?<secret>/i.test(yaml) &&

@@ -79,7 +79,7 @@ function SimulationForm({
   const [baseline, setBaseline] = useState<Baseline>('running')
   const [tab, setTab] = useState<string | number>('routing')
   const { answer, failure } = useAnswerTo<WireConfigCheck>('api/tocsin/v1/simulation/check', text)
-  const { problems, routes } = (failure === undefined && answer) || {}
+  const { problems, routes } = answer ?? {}
   const tree = useMemo(() => routes && <RouteTree root={toRoutingTable(routes).root} />, [routes])
   const { state, start, cancel } = useSimulation()
   const isRunning = state !== undefined && 'progress' in state

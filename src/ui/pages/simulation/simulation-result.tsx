@@ -23,6 +23,7 @@ import classes from './simulation-page.module.css'
 
 /** Longer lists and tables show only some of their rows at first. */
 const maxRows = 12
+const maxNames = 30
 
 const stops = {
   flood: t`The simulation was stopped early, because the configuration causes a flood of notifications.`,
@@ -53,7 +54,8 @@ export function SimulationResult({
   const differs = changesOf(total) + failures.length > 0
   const byHour = hours.map((row) => ({ ...row, key: row.at, name: <ShortTime at={row.at} /> }))
   const changed = receivers.filter((row) => changesOf(row) > 0)
-  const verdict = differs ? summaryOf(total) : t`No difference.`
+  const verdict = differs ? summaryOf(total) : sameNotificationsVerdict(result)
+  const { changed: edited = [], withSecrets = [] } = result.settings ?? {}
   const { noLongerNotified, rerouted, newlyNotified } = result
   const lost = plural(noLongerNotified.count, {
     one: '# alert would have reached no receiver',
@@ -75,8 +77,17 @@ export function SimulationResult({
             <Trans>
               Replayed {eventCount} from <ExactTime at={from} /> to <ExactTime at={to} />.
             </Trans>
-            {baseline === 'running' && ` ${t`Failures, fallbacks, overrides and Escalate now are not replayed.`}`}
+            {baseline === 'running' && ` ${t`Failures, fallbacks, overrides and Escalate now are not replayed.`}`}{' '}
+            {result.settings
+              ? t`Compared: which receiver gets which alerts and when, and the receivers' settings apart from secrets.`
+              : t`The receivers' settings were not compared.`}
           </small>
+          {edited.length > 0 && (
+            <p className="warning-text">{t`Receivers whose settings differ from the running configuration: ${listOf(edited)}`}</p>
+          )}
+          {withSecrets.length > 0 && (
+            <p>{t`Secrets such as webhook URLs are never compared. They may have changed for: ${listOf(withSecrets)}`}</p>
+          )}
           {stopped !== undefined && <strong className={classes.failure}>{stops[stopped]}</strong>}
           {noLongerNotified.count > 0 && <strong className={classes.failure}>{lost}</strong>}
           {failures.map(({ receiver, integration, count, error }) => (
@@ -136,6 +147,23 @@ export function SimulationResult({
 
 function changesOf({ added, removed, moved }: WireNotificationCounts): number {
   return added + removed + moved
+}
+
+function sameNotificationsVerdict({ settings }: WireSimulation): string {
+  const count = settings?.changed.length ?? 0
+  if (count > 0)
+    return plural(count, {
+      one: 'The same alerts go to the same receivers, but # receiver has different settings.',
+      other: 'The same alerts go to the same receivers, but # receivers have different settings.',
+    })
+  return settings?.withSecrets.length ? t`No difference. Secrets were not compared.` : t`No difference.`
+}
+
+/** A change in `global` may concern hundreds of receivers. */
+function listOf(names: readonly string[]): string {
+  const listed = names.slice(0, maxNames).join(', ')
+  const others = names.length - maxNames
+  return others > 0 ? t`${listed} and ${others} more` : listed
 }
 
 function summaryOf({ sent, simulated }: WireNotificationCounts): string {

@@ -29,6 +29,7 @@ import { isStillNeeded } from '../flush/needed-entries.ts'
 import { RestoredRoutes } from '../flush/restored-routes.ts'
 import { Generation } from '../generation/generation.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
+import type { ExpectedSilences } from '../silences/expected-silences.ts'
 import type { UnconfirmedAlerts } from '../unconfirmed/unconfirmed-alerts.ts'
 import { buildReceivers, type ReceiverOptions } from './build-receivers.ts'
 import { createServices, type ServiceOptions } from './create-services.ts'
@@ -52,6 +53,7 @@ export class Coordinator {
   readonly escalator: Escalator
   readonly rotas: RotaStore
   readonly unconfirmed: UnconfirmedAlerts
+  readonly expectedSilences: ExpectedSilences
   readonly #services: SharedServices
   readonly #restoredRoutes: RestoredRoutes
   readonly #options: CoordinatorOptions
@@ -84,6 +86,7 @@ export class Coordinator {
     this.acknowledgements = this.#services.acknowledgements
     this.escalator = this.#services.escalator
     this.rotas = this.#services.rotas
+    this.expectedSilences = this.#services.expectedSilences
     this.unconfirmed = this.#services.unconfirmed
     this.#restoredRoutes = new RestoredRoutes({ notificationLog, records, retention })
     notificationLog.retainWhile((entry) => !!this.#context && isStillNeeded(entry, this.#context, clock.now()))
@@ -275,7 +278,7 @@ export class Coordinator {
   #build(config: Config): Generation {
     const { buildIntegration, bus, clock, externalURL, runComposeJob, silences, slowMatches } = this.#options
     const { traceAttempt, traceStage } = this.#options
-    const { acknowledgements, deliveries, escalator, unconfirmed } = this
+    const { acknowledgements, deliveries, escalator, unconfirmed, expectedSilences } = this
     const receiversWithIncidents = [
       ...escalator.receiversOfSteps(),
       ...deliveries.receiversWithIncidents({ hasRotas: config.rotas.size > 0 }),
@@ -286,7 +289,7 @@ export class Coordinator {
       externalURL,
       slowMatches,
       inhibitedUntil: (target) => unconfirmed.inhibitedUntil(target),
-      pipeline: { bus, silences, traceStage },
+      pipeline: { bus, silences, expectedSilences, traceStage },
       dispatcher: this.#dispatcherOptions(),
     })
   }

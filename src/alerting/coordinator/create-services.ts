@@ -22,6 +22,7 @@ import type { Generation } from '../generation/generation.ts'
 import { RotaStore } from '../rotas/rota-store.ts'
 import { matchRoutes } from '../routing/route.ts'
 import { EndedSilences } from '../silences/ended-silences.ts'
+import { ExpectedSilences } from '../silences/expected-silences.ts'
 import { UnconfirmedAlerts, type UnconfirmedAlertsOptions } from '../unconfirmed/unconfirmed-alerts.ts'
 
 export interface ServiceOptions
@@ -51,7 +52,8 @@ interface Owner {
 export function createServices(options: ServiceOptions, owner: Owner): SharedServices {
   const { alerts, bus, clock, isAlone, notificationLog, records, retention, silences, slowMatches } = options
   const { current, startAt } = owner
-  const endedSilences = new EndedSilences({ bus, clock, silences, slowMatches })
+  const expectedSilences = new ExpectedSilences(silences)
+  const endedSilences = new EndedSilences({ bus, clock, silences, expectedSilences, slowMatches })
   const rotas = new RotaStore({ bus, clock, isAlone, records })
   const deliveries = createDeliveries(options, owner, rotas)
   const acknowledgements = createAcknowledgements(options, owner)
@@ -82,6 +84,7 @@ export function createServices(options: ServiceOptions, owner: Owner): SharedSer
     acknowledgements,
     deliveries,
     endedSilences,
+    expectedSilences,
     escalator,
     handovers,
     openIncidents,

@@ -5,6 +5,7 @@ import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { ConfigOrigin } from '../../model/config-origin.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification, NotificationReason } from '../../model/notification.ts'
+import type { Silence } from '../../model/silence.ts'
 import { hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { AlertRules } from '../config/alert-rules.ts'
@@ -45,10 +46,25 @@ export interface ExplainedGroup {
   readonly wasFlushed: boolean
   /** Everything that suppresses the alert. */
   readonly suppressions: readonly ExplainedSuppression[]
+  readonly delivery: RouteDelivery
   /** The receiver of the route, or the member of its rota, followed by that receiver's fallbacks. */
   readonly destinations: readonly ExplainedDestination[]
   /** The steps that the alert has reached, and those for which it waits. */
   readonly steps: readonly ExplainedDestination[]
+}
+
+/**
+ * Whom a route notifies of the alert. An alert that no flush has had is judged at its first one: with `group_wait: 5m`,
+ * an alert that begins at 21:58 is stopped by a silence from 22:00.
+ */
+export interface RouteDelivery {
+  /** When that flush is. Undefined if the explained time has the same result. */
+  readonly decidedAt: Instant | undefined
+  /** The receiver of the route, or the member of its rota. */
+  readonly receiver: string
+  readonly suppressions: readonly ExplainedSuppression[]
+  /** The fallback that stands in for `receiver` now, followed by the one that stands in for that, and so on. */
+  readonly standIns: readonly string[]
 }
 
 /** A receiver to which the alert goes, or may go. */
@@ -65,6 +81,8 @@ export interface ExplainedDestination {
 }
 
 export interface ExplainedSuppression extends Suppression {
+  /** Those of the silences in `by` that a schedule has not created yet. */
+  readonly scheduled?: readonly Silence[] | undefined
   /** The inhibition rule that applies, and where it is written. */
   readonly rule?: (ConfigOrigin & { readonly name: string }) | undefined
   /** The labels in `equal` of that rule which both alerts lack, and which so count as equal. */
@@ -127,9 +145,8 @@ export function hypotheticalAlert(labels: LabelSet, now: Instant): Alert {
 
 function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): ExplainedGroup {
   const { generation, escalator, now, at } = sources
-  const { config: rules, dispatcher, inhibitor, pipeline } = generation
   const { fingerprint } = alert.labels
-  const group = dispatcher.findGroup(route, alert.labels)
+  const group = generation.dispatcher.findGroup(route, alert.labels)
   const labels = group?.labels ?? groupLabelsFor(route, alert.labels)
   const key = group?.key ?? groupKeyFor(route, labels)
   const alerts = [...(group?.alerts ?? [])]
@@ -149,22 +166,29 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
   const steps = (grouped && escalating?.stepsFor(grouped).filter(({ stoppedBy }) => !stoppedBy || at === now)) ?? []
   // When a wait begins, the steps may be paged again, with other alerts than now. The forecast does not follow that.
   const restartsAt = flushes && steps.length > 0 ? new Forecaster(snapshot, flushes, sources).nextStartOfWait() : 0
+  const alone = snapshotOf({ route, key, labels, alerts: [subject] }, now)
+  const hasEnded = isResolvedAt(subject, now)
+  const wasFlushed = grouped !== undefined && group?.isUnprocessed(fingerprint) === false
+  // A group whose alerts have all resolved closes at its next flush.
+  const isOpen = flushes && (at <= flushes.first || alerts.some((each) => !isResolvedAt(each, now)))
+  const joinsAt = isOpen ? firstFlushFrom(at, flushes) : Math.max(at + route.groupWait, sources.startAt())
+  const judgedAt = grouped === undefined || hasEnded ? joinsAt : wasFlushed ? at : Math.max(at, flushes?.first ?? at)
+  const suppressions = suppressionsAt(at, { alone, route }, sources)
   return {
     route,
     groupKey: key,
     labels,
     nextFlush: flushes && firstFlushFrom(at, flushes),
-    hasEnded: isResolvedAt(subject, now),
+    hasEnded,
     startsAt: subject.startsAt.at,
-    wasFlushed: grouped !== undefined && group?.isUnprocessed(fingerprint) === false,
-    suppressions: pipeline
-      .suppressionsOf(snapshotOf({ route, key, labels, alerts: [subject] }, now), at)
-      .map((suppression) => locateSuppression(suppression, { labels: alert.labels, route, rules, inhibitor, now, at })),
+    wasFlushed,
+    suppressions,
+    delivery: deliveryAt(judgedAt, { alone, route, suppressions }, sources),
     destinations: explain({
       snapshot,
       handle: group,
       flushes,
-      addressedAt: Math.max(at, (group?.timer.flushes === 0 && flushes?.first) || at),
+      addressedAt: grouped ? Math.max(at, (group?.timer.flushes === 0 && flushes?.first) || at) : joinsAt,
     }),
     steps: steps.flatMap(({ snapshot, handle, dueAt, stoppedBy }) =>
       explain({
@@ -181,6 +205,49 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
         .slice(0, 1)
         .map((destination) => ({ ...destination, dueAt, stoppedBy })),
     ),
+  }
+}
+
+interface RoutedAlert {
+  /** A notification of the route that has only the explained alert. */
+  readonly alone: Notification
+  readonly route: Route
+}
+
+function suppressionsAt(
+  at: Instant,
+  { alone, route }: RoutedAlert,
+  { generation, expectedSilences, now }: ExplanationSources,
+): readonly ExplainedSuppression[] {
+  const { config: rules, inhibitor, pipeline } = generation
+  const labels = alone.alerts[0]?.labels ?? LabelSet.empty
+  return pipeline
+    .suppressionsOf(alone, at)
+    .map((each) =>
+      each.reason === 'silenced'
+        ? { ...each, scheduled: expectedSilences.scheduledAt(labels, at) }
+        : locateSuppression(each, { labels, route, rules, inhibitor, now, at }),
+    )
+}
+
+/** @param alert.suppressions those at the explained time */
+function deliveryAt(
+  time: Instant,
+  alert: RoutedAlert & Pick<ExplainedGroup, 'suppressions'>,
+  sources: ExplanationSources,
+): RouteDelivery {
+  const { deliveries, rotas, at } = sources
+  const suppressions = time === at ? alert.suppressions : suppressionsAt(time, alert, sources)
+  const chain = deliveries.rotaDelivery.inUse({ ...alert.alone, now: time }).map(({ receiver }) => receiver)
+  const [receiver = alert.route.receiver] = chain
+  const lastNeeded = chain.findIndex((each) => deliveries.fallbacks.standsInSince(each) === undefined)
+  const isSame =
+    suppressions.length > 0 === alert.suppressions.length > 0 && receiver === rotas.resolve(alert.route.receiver, at)
+  return {
+    decidedAt: isSame ? undefined : time,
+    receiver,
+    suppressions,
+    standIns: chain.slice(1, lastNeeded < 0 ? undefined : lastNeeded + 1),
   }
 }
 
@@ -205,6 +272,7 @@ function explainDestinations(
   const { notification: passed } = previewStages(snapshot, { at }, sources)
   const duty = rotas.dutyAt(snapshot.receiver, addressedAt)
   const forecaster = flushes && new Forecaster(snapshot, { ...flushes, duty }, sources)
+  const isForeseeable = at === sources.now || at <= sources.expectedSilences.completeUntil(about)
   return deliveries.rotaDelivery
     .destinationsOf(duty ? { ...snapshot, now: addressedAt } : snapshot, handle)
     .map(({ notification: { receiver, groupKey }, dueAt, targets }, index) => ({
@@ -216,7 +284,7 @@ function explainDestinations(
         const update = deliveries.loops.updateFor(passed, target)
         const isClosed = openIncidents.expectedAt(at, { ...snapshot, groupKey }, target).length > 0
         const own = index === 0 ? forecaster : undefined
-        const nearest = own && around(at, own.flushes(target, about))
+        const nearest = own && isForeseeable ? around(at, own.flushes(target, about)) : undefined
         return {
           ...target,
           status: target.deliveryStatusOf(about),
@@ -230,15 +298,15 @@ function explainDestinations(
     }))
 }
 
-function around(at: Instant, messages: Generator<Forecast>): ExplainedTarget['around'] {
+function around(at: Instant, messages: ReturnType<Forecaster['flushes']>): ExplainedTarget['around'] {
   let last: Forecast | undefined
-  let count = 0
-  for (const next of messages) {
-    if (next.at > at) return { last, next }
-    if (++count === maxMessages) return undefined
-    last = next
+  for (let count = 0; count < maxMessages; count++) {
+    const { done, value } = messages.next()
+    if (done) return value === 'cut' ? undefined : { last, next: undefined }
+    if (value.at > at) return { last, next: value }
+    last = value
   }
-  return { last, next: undefined }
+  return undefined
 }
 
 /** Adds which inhibition rule applies, or when the muting by time intervals ends. */

@@ -87,7 +87,7 @@ export function forecastSteps(
  * silence, an inhibition or an acknowledgement all pause together, so only the one that has waited longest matters.
  */
 function decisiveAlerts({ group, waits }: EscalatingGroup, subject: Alert, context: FlushContext): Notification {
-  const { acknowledgements, clock, generation, silences } = context
+  const { acknowledgements, clock, generation, expectedSilences } = context
   const snapshot = snapshotOf(group, clock.now())
   const { alerts, now, receiver } = snapshot
   const labelsOfReceiver = generation.receiverLabels.get(receiver)
@@ -95,7 +95,7 @@ function decisiveAlerts({ group, waits }: EscalatingGroup, subject: Alert, conte
     .unsuppressed({ ...snapshot, muteTimeIntervals: [], activeTimeIntervals: [] })
     .filter((alert) => !isResolvedAt(alert, now) && !alert.labels.equals(subject.labels))
     .filter(({ labels }) => !acknowledgements.find(labels.fingerprint))
-    .filter(({ labels }) => !Number.isFinite(silences.nextStart(labels, now, labelsOfReceiver)))
+    .filter(({ labels }) => !Number.isFinite(expectedSilences.nextStart(labels, now, labelsOfReceiver)))
     .flatMap((alert) => {
       const since = waits.progressOf(alert)?.since
       return since === undefined ? [] : { alert, since }

@@ -117,10 +117,10 @@ export class Forecaster {
   }
 
   /**
-   * Yields the messages that the coming flushes cause.
+   * Yields the messages that the coming flushes cause. Returns `cut` if it has reached `maxFlushes`.
    * @param about only messages with this alert count
    */
-  *flushes(target: Recipient, about?: LabelSet): Generator<Forecast> {
+  *flushes(target: Recipient, about?: LabelSet): Generator<Forecast, 'cut' | undefined> {
     let entry = this.#entryOf(target)
     const waits = this.#forecastWaits()
     const dutyStartsAt = this.#flushes.duty?.startsAt ?? 0
@@ -129,7 +129,7 @@ export class Forecaster {
     let hasResolved = dutyStartsAt <= this.#flushes.first
     for (let count = 0; count < maxFlushes; count++) {
       const { at, reasons } = waits?.nextNewWait(scheduled) ?? { at: scheduled, reasons: [] }
-      if (at >= Math.min(this.#dutyEndsAt, this.#flushes.until ?? never)) return
+      if (at >= Math.min(this.#dutyEndsAt, this.#flushes.until ?? never)) return undefined
       if (at < dutyStartsAt) continue
       const { notification: passed, isPostponed, changesAt, earlyFlushAt } = this.#flushAt(at, { hasResolved })
       const notification = withLatestRenotify(waits?.withNextStep(passed) ?? passed, reasons)
@@ -141,6 +141,7 @@ export class Forecaster {
       const dueAt = nextPossibleMessage(notification, entry, changes)
       scheduled = Math.min(firstFlushFrom(dueAt, this.#flushes), earlyFlushAt)
     }
+    return 'cut'
   }
 
   /** Returns when an alert of the group next begins to wait for an answer, for the first time or again. */
@@ -202,15 +203,16 @@ export class Forecaster {
 
   /** Returns undefined on a route without steps. */
   #forecastWaits(): ForecastWaits | undefined {
-    const { acknowledgements, generation } = this.#context
+    const { acknowledgements, expectedSilences } = this.#context
     const { escalation, interval: maxGap } = this.#flushes
     if (escalation === undefined) return undefined
     const snapshot = this.#snapshot
     const firing = snapshot.alerts.filter((alert) => !isResolvedAt(alert, snapshot.now))
     const outlookAt = (now: Instant): Outlook => {
       const { passing, changesAt } = this.#flushAt(now, { hasResolved: false })
-      const suppressed = firing.filter((alert) => !passing.has(alert))
-      const silenced = generation.pipeline.silenced({ ...snapshot, now, alerts: suppressed })
+      const isSilenced = (alert: Alert): boolean =>
+        !passing.has(alert) && expectedSilences.silencedBy(alert.labels, now, this.#receiverLabels).length > 0
+      const silenced = new Set(firing.filter(isSilenced).map(({ labels }) => labels.fingerprint))
       return {
         passing,
         changesAt,
@@ -275,13 +277,13 @@ export class Forecaster {
    * stopping for each would use up `maxFlushes`.
    */
   #nextPlannedSilence(passed: Notification): Instant {
-    const { acknowledgements, endedSilences, silences } = this.#context
+    const { acknowledgements, endedSilences, expectedSilences } = this.#context
     const { alerts, now } = passed
     if (passed.path.step || acknowledgements.covers(passed)) return never
     const receiver = this.#receiverLabels
     let next = never
     for (const { labels } of alerts) {
-      if (this.#flushes.escalation) next = Math.min(next, silences.nextStart(labels, now, receiver))
+      if (this.#flushes.escalation) next = Math.min(next, expectedSilences.nextStart(labels, now, receiver))
       else next = Math.min(next, endedSilences.nextEnd(labels, now, receiver))
     }
     return next
@@ -311,8 +313,8 @@ export class Forecaster {
 
   /** Returns when a suppression ends by itself. One that ends only when alerts change, as an inhibition, never does. */
   #endOf(reason: StopReason, labels: LabelSet, at: Instant): Instant {
-    const { silences, generation } = this.#context
-    if (reason === 'silenced') return silences.silencedUntil(labels, at, this.#receiverLabels)
+    const { expectedSilences, generation } = this.#context
+    if (reason === 'silenced') return expectedSilences.silencedUntil(labels, at, this.#receiverLabels)
     const isTimed = reason === 'muted' || reason === 'inactive'
     return (isTimed ? endOfMuting(this.#snapshot, generation.config.timeIntervals, at) : undefined) ?? never
   }

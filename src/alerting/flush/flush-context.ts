@@ -12,6 +12,7 @@ import type { Escalator } from '../escalation/escalator.ts'
 import type { Generation } from '../generation/generation.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
 import type { EndedSilences } from '../silences/ended-silences.ts'
+import type { ExpectedSilences } from '../silences/expected-silences.ts'
 import type { SilenceStore } from '../silences/silence-store.ts'
 import type { UnconfirmedAlerts } from '../unconfirmed/unconfirmed-alerts.ts'
 import type { Handovers } from './handovers.ts'
@@ -25,6 +26,8 @@ export interface SharedServices {
   readonly alerts: AlertStore
   readonly silences: SilenceStore
   readonly endedSilences: EndedSilences
+  /** For forecasts only. */
+  readonly expectedSilences: ExpectedSilences
   readonly unconfirmed: UnconfirmedAlerts
   readonly acknowledgements: AcknowledgementStore
   readonly escalator: Escalator

@@ -34,7 +34,7 @@ interface GenerationOptions {
   readonly slowMatches: SlowMatches
   /** See `UnconfirmedAlerts.inhibitedUntil`. */
   readonly inhibitedUntil: (target: LabelSet) => Instant
-  readonly pipeline: Pick<PipelineOptions, 'bus' | 'silences' | 'traceStage'>
+  readonly pipeline: Pick<PipelineOptions, 'bus' | 'silences' | 'expectedSilences' | 'traceStage'>
   readonly dispatcher: Omit<DispatcherOptions, 'route'>
 }
 

@@ -26,14 +26,17 @@ function openPipeline() {
   const inhibitor = new Inhibitor(inhibitRules, () => 0)
   for (const source of alertsOf('HostDown'))
     inhibitor.alertChanged({ ...source, endsAt: timestampOf(at('12:04')) }, noon)
+  const silences = {
+    silencedBy: (labels: LabelSet, now: number) =>
+      /Silenced|Both/.test(labels.get('alertname')) && now < at('13:00') ? ['s'] : [],
+  }
   const pipeline = new Pipeline({
     bus,
     inhibitor,
     timeIntervals,
     receiverLabels: new Map(),
-    silences: {
-      silencedBy: (labels, now) => (/Silenced|Both/.test(labels.get('alertname')) && now < at('13:00') ? ['s'] : []),
-    },
+    silences,
+    expectedSilences: silences,
   })
   return { pipeline, events }
 }
@@ -84,6 +87,7 @@ test('a silence for some receivers is given the labels of the receiver', () => {
     timeIntervals,
     receiverLabels: new Map(['day', 'night'].map((name) => [name, LabelSet.fromRecord({ name })])),
     silences: { silencedBy: (_, __, receiver) => (receiver?.get('name') === 'night' ? ['s'] : []) },
+    expectedSilences: { silencedBy: () => [] },
   })
   expect(['day', 'night'].map((receiver) => namesOf(pipeline.run(flushOf('A', { receiver })).alerts))).toEqual([
     'A',

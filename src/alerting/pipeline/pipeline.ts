@@ -13,6 +13,8 @@ import { createStages, type StageSources } from './stages.ts'
 
 export interface PipelineOptions extends StageSources, Pick<StageObservers, 'traceStage'> {
   readonly bus: EventBus
+  /** Takes the place of `silences` in previews. */
+  readonly expectedSilences: StageSources['silences']
 }
 
 /** Why an alert is suppressed. `by` has ids of silences, fingerprints of source alerts, or names of time intervals. */
@@ -27,10 +29,12 @@ const knownInAdvance: ReadonlySet<StopReason> = new Set(['inactive', 'muted', 's
 /** The pipeline of one configuration. A reload creates a new pipeline. */
 export class Pipeline {
   readonly #stages: readonly Stage[]
+  readonly #expectedStages: readonly Stage[]
   readonly #observers: StageObservers
 
   constructor(options: PipelineOptions) {
     this.#stages = createStages(options)
+    this.#expectedStages = createStages({ ...options, silences: options.expectedSilences })
     this.#observers = {
       traceStage: options.traceStage,
       onStopped: (reason, alerts, notification) =>
@@ -72,7 +76,7 @@ export class Pipeline {
   }
 
   #stagesAsOf(now: Instant): readonly Stage[] {
-    return this.#stages.map((stage) =>
+    return this.#expectedStages.map((stage) =>
       knownInAdvance.has(stage.reason) ? stage : { ...stage, decide: (later) => stage.decide({ ...later, now }) },
     )
   }

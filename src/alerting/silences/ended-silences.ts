@@ -12,6 +12,7 @@ import type { Clock } from '../../platform/event-loop/clock.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
 import { computeSlowMatches } from './compute-slow-matches.ts'
+import type { ExpectedSilences } from './expected-silences.ts'
 import { SilenceIndex } from './silence-index.ts'
 import type { SilenceStore } from './silence-store.ts'
 
@@ -21,6 +22,7 @@ export interface EndedSilencesOptions {
   readonly clock: Clock
   readonly bus: EventBus
   readonly silences: Pick<SilenceStore, 'rows'>
+  readonly expectedSilences: Pick<ExpectedSilences, 'seriesFor'>
   readonly slowMatches: SlowMatches
 }
 
@@ -69,7 +71,8 @@ export class EndedSilences implements Disposable {
 
   /** Returns when the last of these silences ended that matches a firing alert of the notification. */
   lastEnd({ alerts, now }: Notification, receiver: LabelSet | undefined): Instant | undefined {
-    if (this.#copies.size === 0) return undefined
+    const isForecast = now > this.#options.clock.now()
+    if (this.#copies.size === 0 && !isForecast) return undefined
     let last: Instant | undefined
     for (const alert of alerts) {
       if (isResolvedAt(alert, now)) continue
@@ -77,13 +80,23 @@ export class EndedSilences implements Disposable {
         const end = this.#copies.get(id)?.startsAt.at ?? never.at
         if (end <= now) last = Math.max(last ?? end, end)
       }
+      if (!isForecast) continue
+      for (const series of this.#options.expectedSilences.seriesFor(alert.labels)) {
+        const ended = series.endedBy(now)
+        if (ended && this.#renotifies(ended)) last = Math.max(last ?? 0, ended.endsAt.at)
+      }
     }
     return last
   }
 
   /** Returns when the next of these silences ends that matches `labels`, or Infinity. */
   nextEnd(labels: LabelSet, after: Instant, receiver: LabelSet | undefined): Instant {
-    return this.#copies.size === 0 ? Number.POSITIVE_INFINITY : this.#index.nextStart(labels, after, receiver)
+    let next = this.#copies.size === 0 ? Number.POSITIVE_INFINITY : this.#index.nextStart(labels, after, receiver)
+    for (const series of this.#options.expectedSilences.seriesFor(labels)) {
+      const [first] = series.endingAfter(after)
+      if (first && this.#renotifies(first)) next = Math.min(next, first.endsAt.at)
+    }
+    return next
   }
 
   [Symbol.dispose](): void {

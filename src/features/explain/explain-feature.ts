@@ -3,6 +3,7 @@
 import { explainAlert } from '../../alerting/explain/explain-alert.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { historyFeature } from '../history/history-feature.ts'
+import { schedulesFeature } from '../schedules/schedules-feature.ts'
 import { explainRoute } from './explain-route.ts'
 import { PastConfigs } from './past-configs.ts'
 
@@ -17,6 +18,7 @@ export function explainFeature({ api, coordinator, installed, options }: Needs):
   const route = explainRoute({
     ...api,
     history,
+    comingSilences: installed.of(schedulesFeature).coming,
     sections: installed.all.flatMap(({ explanation }) => explanation ?? []),
     explain: (labels, at) => explainAlert(labels, at, coordinator.flushContext),
     waitsUntil: (alert, at) => coordinator.unconfirmed.waitsUntil(alert, at),

@@ -130,7 +130,7 @@ async function notFiringOutcomes(deps: ExplainDeps, subject: LiveSubject): Promi
   const { history, clock } = deps
   const holding = groups.filter(({ hasEnded }) => hasEnded)
   const live = holding.flatMap((group) => presentOutcomes(context, group))
-  const hypothetical = groups.flatMap((group) => hypotheticalOutcomes(context, group))
+  const hypothetical = groups.flatMap((group) => hypotheticalOutcomes(context, group, { isLater }))
   const recorded = await unlessUnavailable(
     history && explainFromHistory({ ...deps, history }, { labels, at: clock.now() }),
     clock,

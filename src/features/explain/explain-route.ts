@@ -35,6 +35,7 @@ export function explainRoute(deps: ExplainDeps): TocsinRoute {
       200: { description: 'The explanation', schema },
       400: invalidRequest,
       404: refusal('The time is in the past, and the history is off'),
+      503: refusal('The windows of a schedule could not be computed for that time'),
     },
     async handle({ query: { at, labels: text, fingerprint } }) {
       if (at !== undefined && at < deps.clock.now() && deps.history === undefined) return historyIsOff
@@ -46,6 +47,9 @@ export function explainRoute(deps: ExplainDeps): TocsinRoute {
       const labels =
         text === undefined ? await findLabels(deps, fingerprint ?? '') : parseLabels(text, deps.options.matcherMode)
       if (typeof labels === 'string') return errorResponse(400, labels)
+      const prepared = await deps.comingSilences.prepare(labels, at ?? deps.clock.now())
+      if ('problem' in prepared) return errorResponse(503, prepared.problem)
+      using _ = prepared
       const { explainSubject } = await import('./explain-subject.ts')
       return { json: await explainSubject(deps, labels, at) }
     },

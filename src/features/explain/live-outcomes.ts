@@ -64,11 +64,19 @@ export function laterOutcomes(context: LiveContext, group: ExplainedGroup, later
 }
 
 /** Returns the rows of a group for an alert that does not fire, as if it began to at the explained time. */
-export function hypotheticalOutcomes(context: LiveContext, group: ExplainedGroup): readonly Outcome[] {
-  const suppression = suppressionOf(context, group)
-  const own = (): Progress =>
-    suppression ? { state: 'suppressed', suppression } : { state: 'waiting', ...nextOf('notification') }
-  return rowsOf(group, { own, fallback: () => undefined, step: () => undefined })
+export function hypotheticalOutcomes(
+  context: LiveContext,
+  group: ExplainedGroup,
+  { isLater }: { readonly isLater: boolean },
+): readonly Outcome[] {
+  const suppression = suppressionOf(context, group.delivery)
+  const waiting: Progress = { state: 'waiting', ...nextOf('notification') }
+  const standIns = suppression || isLater ? [] : group.delivery.standIns
+  return rowsOf(group, {
+    own: () => (suppression ? { state: 'suppressed', suppression } : waiting),
+    fallback: ({ integration }) => (standIns.includes(integration.receiver) ? waiting : undefined),
+    step: () => undefined,
+  })
 }
 
 function rowsOf(
@@ -252,6 +260,9 @@ function acceptedProgress({ state, alertStatus, digestKey, sender }: Accepted, a
   }
 }
 
-function suppressionOf(context: LiveContext, { suppressions: [first] }: ExplainedGroup): Outcome['suppression'] {
+function suppressionOf(
+  context: LiveContext,
+  { suppressions: [first] }: Pick<ExplainedGroup, 'suppressions'>,
+): Outcome['suppression'] {
   return first && wireSuppression(context, first)
 }

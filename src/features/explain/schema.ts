@@ -31,7 +31,7 @@ export const WireSuppression = w.component('Suppression', 'Something that suppre
         schedule: w.optional(w.text),
       }),
     ),
-    'The silences in `by` that still exist. `schedule` is the id of the schedule that has created one.',
+    'The silences in `by`, except for deleted ones. `schedule` is the id of the schedule that has created one, or is going to.',
   ),
   sources: w.optional(w.list(w.map(w.text)), 'The labels of the inhibiting alerts, as far as they are known.'),
   absentLabels: w.optional(w.list(w.text), 'The labels in `equal` of the rule that both alerts lack, and that so count as equal.'),
@@ -39,6 +39,18 @@ export const WireSuppression = w.component('Suppression', 'Something that suppre
   until: w.optional(w.time, 'When time intervals stop muting the group. Absent if that is more than 8 days ahead; with a recurrence, up to 100 days are searched.'),
 })
 export type WireSuppression = w.Json<typeof WireSuppression>
+
+export const WireDelivery = w.component(
+  'RouteDelivery',
+  'Whom a route notifies of an alert, whether or not the alert fires. If no flush of its group has had the alert, the first one decides.',
+  {
+    decidedAt: w.optional(w.time, 'When that flush is. Present if the result differs from that at the explained time.'),
+    receiver: w.about(w.text, "The route's receiver, or the member of its rota who is on call."),
+    suppressions: w.about(w.list(WireSuppression), 'No one is notified unless this is empty.'),
+    standIns: w.about(w.list(w.text), 'The fallback that stands in for `receiver` now, followed by the one that stands in for that fallback, and so on.'),
+  },
+)
+export type WireDelivery = w.Json<typeof WireDelivery>
 
 export const WireExplainedGroup = w.component('ExplainedGroup', undefined, {
   receiver: w.text,
@@ -50,6 +62,7 @@ export const WireExplainedGroup = w.component('ExplainedGroup', undefined, {
   nextFlush: w.optional(w.time, 'Absent if there is no such group yet.'),
   hasEnded: w.optional(w.boolean, 'Present if the alert has ended, and stays in the group until its receiver is notified.'),
   suppressions: w.about(w.list(WireSuppression), 'Everything that suppresses the alert. `by` lists ids of silences, fingerprints of alerts, or names of time intervals.'),
+  delivery: w.optional(WireDelivery),
   integrations: w.list(
     w.object({
       name: w.text,

@@ -5,6 +5,7 @@ import type {
   ExplainedGroup,
   ExplainedSuppression,
   ExplainedTarget,
+  RouteDelivery,
 } from '../../alerting/explain/explain-alert.ts'
 import type { RouteTrace } from '../../alerting/routing/trace-routes.ts'
 import type { ApiDeps } from '../../api/api-deps.ts'
@@ -12,7 +13,7 @@ import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { originOf } from '../../model/config-origin.ts'
 import type { Silence } from '../../model/silence.ts'
 import { scheduleOf } from '../../model/silence-annotations.ts'
-import type { WireExplainedGroup, WireRouteTrace, WireSuppression } from './schema.ts'
+import type { WireDelivery, WireExplainedGroup, WireRouteTrace, WireSuppression } from './schema.ts'
 
 /** Where the facts come from that the pipeline does not know. */
 export type ExplanationContext = Pick<ApiDeps, 'alerts' | 'silences' | 'lastResult' | 'awaitedInstance'>
@@ -43,20 +44,34 @@ export function wireGroup(context: ExplanationContext, group: ExplainedGroup): O
     ...(nextFlush !== undefined && { nextFlush: isoTime(nextFlush) }),
     ...(hasEnded && { hasEnded }),
     suppressions: suppressions.map((suppression) => wireSuppression(context, suppression)),
+    delivery: wireDelivery(context, group.delivery),
     integrations: own?.targets.map((target) => wireIntegration(context, group, target)) ?? [],
     ...(fallbacks.length > 0 && { fallbacks: fallbacks.map((fallback) => wireFallback(context, fallback)) }),
+  }
+}
+
+function wireDelivery(
+  context: ExplanationContext,
+  { decidedAt, receiver, suppressions, standIns }: RouteDelivery,
+): WireDelivery {
+  return {
+    ...(decidedAt !== undefined && { decidedAt: isoTime(decidedAt) }),
+    receiver,
+    suppressions: suppressions.map((suppression) => wireSuppression(context, suppression)),
+    standIns,
   }
 }
 
 /** Adds the silences, or the labels of the inhibiting alerts, to their ids. */
 export function wireSuppression(
   context: ExplanationContext,
-  { reason, by, rule, absentLabels = [], until }: ExplainedSuppression,
+  { reason, by, rule, absentLabels = [], until, scheduled = [] }: ExplainedSuppression,
 ): WireSuppression {
+  const silenceWith = (id: string) => context.silences.get(id) ?? scheduled.find((each) => each.id === id) ?? []
   return {
     reason,
     by,
-    ...(reason === 'silenced' && { silences: by.flatMap((id) => context.silences.get(id) ?? []).map(silenceFacts) }),
+    ...(reason === 'silenced' && { silences: by.flatMap(silenceWith).map(silenceFacts) }),
     ...(reason === 'inhibited' && {
       sources: by.map((id) => context.alerts.get(id)?.labels.toJSON()).filter((labels) => labels !== undefined),
     }),

@@ -61,6 +61,11 @@ export function sparedIdOf(occurrence: Occurrence): string | undefined {
   return sparedSilencesOf(occurrence).find((each) => each.occurrence === occurrence.startsAt)?.id
 }
 
+/** False if the occurrence is skipped, or has kept a silence from an earlier version. */
+export function wantsSilence(occurrence: Occurrence): boolean {
+  return !occurrence.skip?.isSkipped && sparedIdOf(occurrence) === undefined
+}
+
 function sparedSilencesOf({ schedule, skip }: Occurrence): readonly SparedSilence[] {
   return (skip?.updatedAt ?? 0) > schedule.updatedAt ? [] : (schedule.spared ?? [])
 }

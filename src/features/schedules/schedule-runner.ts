@@ -12,7 +12,7 @@ import { ChangeQueue } from '../../platform/event-loop/change-queue.ts'
 import { type Clock, every, type Timer, withTimeout } from '../../platform/event-loop/clock.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
-import { isObsolete, occurrenceStartOf, silenceIdOf, silenceOf, sparedIdOf } from './occurrence.ts'
+import { isObsolete, occurrenceStartOf, silenceIdOf, silenceOf, wantsSilence } from './occurrence.ts'
 import type { Expand, Expansion, RecurrenceProblem } from './recurrence/recurrence.ts'
 import { findExcess } from './recurrence/recurrence-limits.ts'
 import { referenceTo, type Schedule } from './schedule.ts'
@@ -156,8 +156,7 @@ export class ScheduleRunner implements Disposable {
     if ('problem' in expansion) return expansion.problem
     const missing = dueStarts(expansion, { duration: schedule.recurrence.duration, now: clock.now() })
       .map((startsAt) => store.occurrence(schedule, startsAt))
-      .filter((occurrence) => !occurrence.skip?.isSkipped && !silences.hasExisted(silenceIdOf(occurrence)))
-      .filter((occurrence) => sparedIdOf(occurrence) === undefined)
+      .filter((occurrence) => wantsSilence(occurrence) && !silences.hasExisted(silenceIdOf(occurrence)))
     if (missing.length === 0) return undefined
     const admitted = await admit(schedule, expansion)
     if ('code' in admitted) return admitted.message

@@ -6,6 +6,7 @@ import { Counter, gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { savedScheduleAdmission } from './api/schedule-admission.ts'
 import { scheduleRoutes } from './api/schedule-routes.ts'
+import { ComingSilences } from './coming-silences.ts'
 import type { Expand } from './recurrence/recurrence.ts'
 import { recurrenceWorker } from './recurrence/recurrence-worker.ts'
 import { ScheduleRunner } from './schedule-runner.ts'
@@ -19,12 +20,33 @@ export interface SchedulePorts {
 interface Needs
   extends Pick<
     Services,
-    'clock' | 'bus' | 'logger' | 'scheduler' | 'records' | 'silences' | 'api' | 'webConfig' | 'membership'
+    | 'clock'
+    | 'bus'
+    | 'logger'
+    | 'scheduler'
+    | 'records'
+    | 'silences'
+    | 'api'
+    | 'webConfig'
+    | 'membership'
+    | 'coordinator'
   > {
   readonly ports: SchedulePorts
 }
 
-export function schedulesFeature({ logger, api, webConfig, ports, membership, ...needs }: Needs): Contribution {
+interface Schedules extends Contribution {
+  readonly coming: Pick<ComingSilences, 'prepare'>
+}
+
+export function schedulesFeature({
+  logger,
+  api,
+  webConfig,
+  ports,
+  membership,
+  coordinator,
+  ...needs
+}: Needs): Schedules {
   const opened = new AsyncDisposableStack()
   const expander = (): Expand => ports.expandRecurrence ?? opened.use(recurrenceWorker(needs.clock)).expand
   const store = new ScheduleStore(needs)
@@ -32,6 +54,9 @@ export function schedulesFeature({ logger, api, webConfig, ports, membership, ..
   const runner = opened.use(
     new ScheduleRunner({ ...needs, store, admit, expand: expander(), settling: membership.turns.settling }),
   )
+  const expand = expander()
+  const coming = opened.use(new ComingSilences({ ...needs, store, runner, expand, slowMatches: api.slowMatches }))
+  coordinator.expectedSilences.seriesFor = (labels) => coming.seriesFor(labels)
   const countFailing = (): number => store.list().filter((schedule) => runner.problemOf(schedule) !== undefined).length
   const states = gauge({
     name: 'tocsin_schedules',
@@ -49,7 +74,9 @@ export function schedulesFeature({ logger, api, webConfig, ports, membership, ..
     labels: ['change'],
   })
   return {
-    routes: scheduleRoutes({ ...api, silences: needs.silences, schedules: { store, runner, expand: expander() } }),
+    coming,
+    routes: scheduleRoutes({ ...api, silences: needs.silences, schedules: { store, runner, expand } }),
+    explanation: { explain: (labels, at) => ({ sentences: coming.explain(labels, at) }) },
     metrics: [states, changes],
     counts: { 'schedule changed': ({ change }) => changes.add(1, change) },
     logLines: {

@@ -5,12 +5,11 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { WireRoutes } from '../../src/api/tocsin/schema.ts'
-import { LabelSet } from '../../src/model/labels/label-set.ts'
-import { routeAlert } from '../../src/ui/pages/routes/route-text.ts'
-import { type RoutingTable, toRoutingTable } from '../../src/ui/pages/routes/routing-table.ts'
+import type { WireExplanation } from '../../src/features/explain/schema.ts'
+import { matchingRoutes } from '../../src/ui/pages/routes/route-answers.ts'
 import { type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
 import { run } from '../support/processes/child-process.ts'
+import { freePort } from '../support/processes/free-port.ts'
 import { peer } from '../support/processes/peers.ts'
 import { runCommand } from '../support/run-command.ts'
 import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'
@@ -47,7 +46,6 @@ ${['hook', 'db', 'web', 'lacking', 'day', 'deep', 'deeper', 'on-call-a'].map((na
 let fixture: PageFixture
 let scratch: ScratchDirectory
 let configFile: string
-let table: RoutingTable
 let sink: WebhookSink
 
 beforeAll(async () => {
@@ -57,7 +55,6 @@ beforeAll(async () => {
   // amtool does not know rotas.
   configFile = await scratch.write('routes.yml', configuration.replace(/, rota: .* }$/m, ' }'))
   fixture = await pageFixture({ configuration })
-  table = toRoutingTable((await fixture.router.get('/api/tocsin/v1/routes')) as WireRoutes)
   await fixture.fire(
     { labels: { alertname: 'Disk', cluster: 'eu', team: 'db', severity: 'critical' } },
     { labels: { alertname: 'Disk', cluster: 'eu', team: 'db', severity: 'warning' } },
@@ -107,10 +104,14 @@ describe('the same result as amtool config routes test', () => {
       `--config.file=${configFile}`,
       ...pairs,
     ])
-    const ours = routeAlert(table, LabelSet.fromRecord(labels)).targets.map(({ receiver }) => receiver)
+    const query = new URLSearchParams({ labels: `{${pairs}}` })
+    const { routes } = (await fixture.router.get(`/api/tocsin/v1/explain?${query}`)) as WireExplanation
+    const ours = matchingRoutes(routes).flatMap(({ result, receiver }) => (result === 'assigned' ? receiver : []))
     expect(ours.join(',')).toBe(stdout.trim())
   })
 })
+
+const saturday = '2060-11-20T12:00:00.000Z'
 
 const hash = (page: Page): string => decodeURIComponent(new URL(page.url()).hash)
 const flat = (text: string): string => text.replace(/\s+/g, ' ')
@@ -156,7 +157,7 @@ describe('the page', () => {
     await expect
       .poll(() => result(page))
       .toMatch(
-        /^Notifies db .* Group wait 10 s Group interval 5 m Repeat interval 4 h Grouped by alertname \(absent\) cluster \(absent\) Notifies web .* Group wait 0 s/,
+        /^Notifies db .* Group wait 10 s Group interval 5 m Repeat interval 4 h Grouped by alertname \(absent\) cluster \(absent\) (Notifies web .* Group wait 0 s|Does not notify web .* weekend)/,
       )
     expect(await matched(page, 'path')).toHaveLength(1)
     expect(await matched(page, 'target')).toHaveLength(2)
@@ -174,25 +175,26 @@ describe('the page', () => {
     await page.getByRole('combobox', { name: 'Labels' }).fill('team=~"d.*"')
     await page.keyboard.press('Enter')
     await page.getByText('Enter a label as name=value').waitFor()
+    expect(await result(page)).toBe('')
     expect(opened.complaints).toEqual([])
   })
 
   test('says that a receiver without integrations notifies no one', async () => {
     await using opened = await fixture.open('/routes?filter={team="db",instance="test-1"}')
     const { page } = opened
-    await expect.poll(() => result(page)).toMatch(/^Notifies no one none has no integrations /)
-    expect(await result(page)).not.toMatch(/only during|muted/i)
+    await expect.poll(() => result(page)).toMatch(/Does not notify none Show the route It has no integrations\.$/)
+    expect(await result(page)).not.toMatch(/active time intervals/i)
     expect((await matched(page, 'target'))[0]).toMatch(/ none notifies no one active only during past$/)
   })
 
-  test('names the member of a rota who is on call, but only for the present', async () => {
+  test('names the member of a rota who is on call, also at a later time', async () => {
     await using opened = await fixture.open('/routes?filter={team="db",severity="critical"}')
     const { page } = opened
     await expect.poll(() => result(page)).toMatch(/^Notifies on-call-a who is on call in pager /)
     expect((await matched(page, 'target'))[0]).toContain('pager on-call-a is on call')
     await page.getByRole('button', { name: 'Evaluate at another time' }).click()
-    await expect.poll(() => result(page)).toMatch(/^Notifies pager rota /)
-    expect(await page.getByText('on-call-a').count()).toBe(0)
+    await expect.poll(async () => (await matched(page, 'target'))[0]).toContain('pager rota')
+    expect(await result(page)).toMatch(/^Notifies on-call-a who is on call in pager /)
   })
 
   test("links a receiver's name to its alerts, and not a route's count", async () => {
@@ -229,19 +231,53 @@ receivers: [${['webhook', 'lead'].map((name) => `{ name: ${name}, webhook_config
     expect(hash(page)).toContain('alertname="Disk"')
   })
 
-  test('evaluates time intervals at a given time', async () => {
-    await using opened = await fixture.open('/routes?filter={team="web"}&at=2026-11-21T12:00:00.000Z', {
-      timezoneId: 'UTC',
-    })
+  test('says for a later time who is not notified and why, after those who are', async () => {
+    await using opened = await fixture.open(`/routes?filter={team="web"}&at=${saturday}`, { timezoneId: 'UTC' })
     const { page } = opened
-    await page.getByText('Muted by weekend until Sun 22 Nov 23:00').waitFor()
-    await page.getByLabel('Evaluation time').fill('2026-11-24T10:00')
-    await page.getByText('Muted by weekend until').waitFor({ state: 'detached' })
-    expect(hash(page)).toContain('at=2026-11-24T10:00:00.000Z')
-    await page.goto(`${fixture.router.url}/#/routes?filter={team="day"}&at=2026-11-24T18:00:00.000Z`)
-    await page.getByText('Notifies only during office: muted until Wed 25 Nov 09:00').waitFor()
+    await expect
+      .poll(() => result(page))
+      .toMatch(/^Does not notify web .* Muted by the time interval weekend until Sun 21 Nov.* 23:00$/)
+    await page.getByLabel('Evaluation time').fill('2060-11-23T10:00')
+    await expect.poll(() => result(page)).toMatch(/^Notifies web /)
+    expect(hash(page)).toContain('at=2060-11-23T10:00:00.000Z')
+    await fixture.router.post('/api/tocsin/v1/schedules', {
+      matchers: [{ name: 'job', value: 'backup', isRegex: false }],
+      cron: '0 9 * * TUE',
+      duration: '2h',
+      createdBy: 'ops',
+      comment: 'weekly backup',
+    })
+    await page.goto(`${fixture.router.url}/#/routes?filter={team="db",job="backup"}&at=2060-11-23T10:00:00.000Z`)
+    await expect
+      .poll(() => result(page))
+      .toMatch(/^Does not notify db .* Silenced by ops: weekly backup, until .*11:00 · Show the schedule /)
+    await page.goto(`${fixture.router.url}/#/routes?filter={team="day"}&at=${saturday}`)
+    await expect
+      .poll(() => result(page))
+      .toMatch(/^Does not notify day .* Muted outside the active time intervals office until Mon 22 Nov.* 09:00$/)
     await page.getByRole('button', { name: 'Now', exact: true }).click()
     await page.getByRole('button', { name: 'Evaluate at another time' }).waitFor()
+  })
+
+  test('shows which routes match at a past time of which the history knows nothing', async () => {
+    await using opened = await fixture.open('/routes?filter={team="db"}&at=2020-11-21T12:00:00.000Z')
+    await expect.poll(() => result(opened.page)).toMatch(/^Is routed to db and web today The history /)
+    expect(await matched(opened.page, 'target')).toHaveLength(2)
+  })
+
+  test('puts a fallback that stands in first', async () => {
+    await using own = await pageFixture({
+      configuration: `
+route: { receiver: main, group_wait: 0s }
+receivers:
+  - { name: main, fallback: spare, fallback_after: 1s, webhook_configs: [{ url: 'http://127.0.0.1:${await freePort()}' }] }
+  - { name: spare, webhook_configs: [{ url: '${sink.url}' }] }`,
+    })
+    await own.fire({ labels: { alertname: 'First' } })
+    const { page } = await own.open('/routes?filter={team="db"}')
+    await expect
+      .poll(() => result(page))
+      .toMatch(/^Notifies spare who stands in for main .* Does not notify main webhook · failing /)
   })
 })
 
@@ -250,12 +286,12 @@ test.each([
   ['dark', { width: 1280, height: 800 }],
   ['light', { width: 360, height: 740 }],
 ] as const)('axe reports nothing serious: %s, %j', async (colorScheme, viewport) => {
-  await using opened = await fixture.open('/routes?filter={team="web"}&at=2026-11-21T12:00:00.000Z', {
+  await using opened = await fixture.open(`/routes?filter={team="web"}&at=${saturday}`, {
     colorScheme,
     viewport,
   })
   const { page } = opened
-  await page.getByText('Muted by weekend until').waitFor()
+  await page.getByText('Muted by the time interval weekend until').waitFor()
   expect(await seriousFaults(page)).toEqual([])
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(viewport.width)
 })

@@ -16,7 +16,7 @@ import type { WireHistorySummary } from '../../features/history/schema.ts'
 import type { WireRotas } from '../../features/rotas/schema.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { formatMatchers, Matcher } from '../../model/matchers/matcher.ts'
-import { type Duration, minute, second } from '../../model/time/instant.ts'
+import { type Duration, type Instant, minute, second } from '../../model/time/instant.ts'
 import { type Services, useServices } from '../services.tsx'
 import { ApiError } from './client.ts'
 import type { QueryName } from './query-names.ts'
@@ -160,14 +160,20 @@ export function useExplanation(fingerprint: string) {
   })
 }
 
-/** What would happen now to an alert with these labels. */
-export function useHypotheticalExplanation(labels: LabelSet) {
+/**
+ * What happens to an alert with these labels, which need not exist.
+ * @param labels undefined asks nothing
+ * @param at undefined means now
+ */
+export function useExplanationOf(labels: LabelSet | undefined, at: Instant | undefined) {
   const { client } = useServices()
   // A matcher quotes the names of labels that need it.
-  const matchers = [...labels].map(([name, value]) => new Matcher('=', name, value))
+  const matchers = [...(labels ?? [])].map(([name, value]) => new Matcher('=', name, value))
   const query = new URLSearchParams({ labels: formatMatchers(matchers) })
+  if (at !== undefined) query.set('at', new Date(at).toISOString())
   return useQuery({
     queryKey: ['explanations' satisfies QueryName, String(query)],
+    enabled: labels !== undefined,
     queryFn: ({ signal }) => client.readLive<WireExplanation>(`api/tocsin/v1/explain?${query}`, signal),
   })
 }

@@ -1,7 +1,8 @@
-// Chooses the time at which the Routes page evaluates the time intervals. The default is now.
+// Chooses the time that the Routes page is about. The default is now.
 
 import { t } from '@lingui/core/macro'
 import { useState } from 'react'
+import { hour } from '../../../model/time/instant.ts'
 import { Button } from '../../components/button/button.tsx'
 import { DateTimeField } from '../../components/time/date-time-field.tsx'
 import { useObservable } from '../../observable.ts'
@@ -26,7 +27,7 @@ export function EvaluationTime({ at, onChange }: EvaluationTimeProps) {
     return (
       <Button
         variant="text"
-        onClick={() => onChange(new Date(clock.now()).toISOString())}
+        onClick={() => onChange(new Date((Math.floor(clock.now() / hour) + 1) * hour).toISOString())}
       >{t`Evaluate at another time`}</Button>
     )
   }

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { useMemo } from 'react'
 import { activityOf, type TimeIntervals } from '../../../alerting/pipeline/time-intervals.ts'
-import type { Route } from '../../../alerting/routing/route.ts'
+import type { WireRoute } from '../../../api/tocsin/schema.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { formatShortTime } from '../../components/time/format-time.ts'
 import { useObservable } from '../../observable.ts'
@@ -15,7 +15,7 @@ export interface Timing {
   readonly at: Instant
 }
 
-export function RouteActivity({ route, intervals, at }: Timing & { readonly route: Route }) {
+export function RouteActivity({ route, intervals, at }: Timing & { readonly route: WireRoute }) {
   const zone = useObservable(useServices().settings.timeZone)
   const { isActive, until } = useMemo(() => activityOf(route, intervals, at), [route, intervals, at])
   const end = until === undefined ? t`for more than a week` : t`until ${formatShortTime(until, at, zone)}`

@@ -2,29 +2,32 @@
 
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
-import type { CSSProperties } from 'react'
-import { isActiveAt } from '../../../alerting/pipeline/time-intervals.ts'
-import type { Route } from '../../../alerting/routing/route.ts'
+import { type CSSProperties, useMemo } from 'react'
+import type { WireRoute } from '../../../api/tocsin/schema.ts'
 import { quoteRegexp } from '../../../model/matchers/matcher-sets.ts'
 import { MatcherTag } from '../../components/labels/matcher-tag.tsx'
 import { alertCountText } from '../../i18n/terms.ts'
+import { fromWireMatcher } from '../../silences/wire-silence.ts'
 import type { ReceiverSummary } from './receiver-summary.ts'
 import { RouteActivity, type Timing } from './route-activity.tsx'
 import { RouteOrigin } from './route-origin.tsx'
-import { type MatchedRoutes, ownOptions } from './route-text.ts'
+import { ownOptions } from './route-text.ts'
 import classes from './route-tree.module.css'
 
 /** What is known about the routes of the configuration in force. */
 interface LiveRoutes {
-  /** The routes that match the entered labels. Undefined when the user has entered none. */
-  readonly matched: MatchedRoutes | undefined
+  /** The ids of the routes that match the entered labels. A `path` leads to a `target`. */
+  readonly matched: ReadonlyMap<string, 'path' | 'target'>
+  /** The ids of the targets that notify someone. */
+  readonly notifying: ReadonlySet<string>
   /** The number of alerts of each route, by its id. */
   readonly counts: ReadonlyMap<string, number>
   readonly receivers: ReadonlyMap<string, ReceiverSummary>
   readonly timing: Timing
+  readonly isNow: boolean
 }
 
-export function RouteTree({ root, live }: { readonly root: Route; readonly live?: LiveRoutes }) {
+export function RouteTree({ root, live }: { readonly root: WireRoute; readonly live?: LiveRoutes }) {
   return (
     <div className={classes.tree}>
       <div className={`${classes.route} ${classes.head}`} aria-hidden>
@@ -41,26 +44,25 @@ export function RouteTree({ root, live }: { readonly root: Route; readonly live?
 }
 
 interface RouteNodeProps {
-  readonly route: Route
-  readonly parent: Route | undefined
+  readonly route: WireRoute
+  readonly parent: WireRoute | undefined
   readonly depth: number
   readonly live: LiveRoutes | undefined
 }
 
 function RouteNode({ route, parent, depth, live }: RouteNodeProps) {
-  const { matched, counts, receivers, timing } = live ?? {}
+  const { matched, notifying, counts, receivers, timing } = live ?? {}
   const receiver = receivers?.get(route.receiver)
   const count = counts?.get(route.id)
-  const isTarget = matched?.targets.some(({ id }) => id === route.id) ?? false
-  const isNotified = isTarget && receiver?.notifies && timing && isActiveAt(route, timing.intervals, timing.at)
+  const matchers = useMemo(() => route.matchers.map(fromWireMatcher), [route])
   const isTimed = route.activeTimeIntervals.length + route.muteTimeIntervals.length > 0
-  const match = isTarget ? 'target' : matched?.path.has(route.id) ? 'path' : undefined
+  const match = matched?.get(route.id)
   const alerts = { receiver: [quoteRegexp(route.receiver)], silenced: ['true'], inhibited: ['true'], muted: ['true'] }
   return (
     <li>
       <div id={rowId(route)} className={classes.route} data-match={match} style={{ '--depth': depth } as CSSProperties}>
         <span className={classes.matchers}>
-          {route.matchers.map((matcher) => (
+          {matchers.map((matcher) => (
             <MatcherTag key={matcher.toString()} matcher={matcher} />
           ))}
           {route.matchers.length === 0 && <span className="quiet">{t`all alerts`}</span>}
@@ -75,8 +77,8 @@ function RouteNode({ route, parent, depth, live }: RouteNodeProps) {
           )}{' '}
           <small className="quiet">
             {receiver?.text}
-            {receiver?.isFailing && <Failing />}
-            {isNotified && (
+            {receiver !== undefined && receiver.health !== 'working' && <Failing isOtherTime={!live?.isNow} />}
+            {notifying?.has(route.id) && (
               <span className="visually-hidden">
                 {' '}
                 {t({ message: 'notified', context: 'a route that would be notified' })}
@@ -107,16 +109,18 @@ function RouteNode({ route, parent, depth, live }: RouteNodeProps) {
 }
 
 /** Follows the text beside a receiver. The Status page has the error. */
-export function Failing() {
+export function Failing({ isOtherTime }: { readonly isOtherTime: boolean }) {
   return (
     <>
       {' · '}
-      <Link to="/status" className="critical-text">{t`failing`}</Link>
+      <Link to="/status" className="critical-text">
+        {isOtherTime ? t`failing now` : t`failing`}
+      </Link>
     </>
   )
 }
 
 /** Returns the `id` attribute of the HTML element that shows the route. */
-export function rowId({ index }: Route): string {
+export function rowId({ index }: WireRoute): string {
   return `route-${index}`
 }

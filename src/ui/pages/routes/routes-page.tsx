@@ -1,11 +1,12 @@
-// The Routes page. It shows the route tree, and which receivers an alert with the entered labels would notify.
+// The Routes page. It shows the route tree, and the server's explanation for the entered labels and time.
 
 import { t } from '@lingui/core/macro'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { useMemo, useRef, useState } from 'react'
-import type { WireGroups } from '../../../api/tocsin/schema.ts'
+import { readTimeIntervals } from '../../../api/tocsin/read-time-intervals.ts'
+import type { WireGroups, WireRoute } from '../../../api/tocsin/schema.ts'
 import { minute } from '../../../model/time/instant.ts'
-import { useAllGroups, useReceiverRecords, useRoutes } from '../../api/queries.ts'
+import { useAllGroups, useExplanationOf, useReceiverRecords, useRoutes } from '../../api/queries.ts'
 import { Button } from '../../components/button/button.tsx'
 import card from '../../components/card/card.module.css'
 import { FilterBar, type FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
@@ -19,8 +20,9 @@ import { LabelVocabulary } from '../../filter/vocabulary.ts'
 import type { SearchParams } from '../../url-search.ts'
 import { AlertPicker } from './alert-picker.tsx'
 import { EvaluationTime } from './evaluation-time.tsx'
+import { PastResult } from './past-result.tsx'
 import { summarizeReceivers } from './receiver-summary.ts'
-import { routeAlert } from './route-text.ts'
+import { type Health, matchingRoutes, routeAnswers } from './route-answers.ts'
 import { RouteTree } from './route-tree.tsx'
 import {
   labelsOf,
@@ -31,7 +33,6 @@ import {
   writeRoutesView,
 } from './routes-view.ts'
 import { RoutingResult } from './routing-result.tsx'
-import { toRoutingTable } from './routing-table.ts'
 
 export function RoutesPage() {
   const params = useSearch({ strict: false }) as SearchParams // parseUrlSearch returns SearchParams
@@ -39,25 +40,36 @@ export function RoutesPage() {
   const { data: routes, error } = useRoutes()
   const { data: groups } = useAllGroups()
   const view = useMemo(() => readRoutesView(params), [params])
-  const table = useMemo(() => (routes === undefined ? undefined : toRoutingTable(routes)), [routes])
-  const labels = useMemo(() => labelsOf(view.chips), [view])
+  const intervals = useMemo(() => routes && readTimeIntervals(routes), [routes])
+  const byId = useMemo(() => new Map(routes && allRoutes(routes.route).map((route) => [route.id, route])), [routes])
   const hasLabels = view.chips.length > 0
-  const matched = useMemo(
-    () => (table === undefined || !hasLabels ? undefined : routeAlert(table, labels)),
-    [table, labels, hasLabels],
-  )
+  // Without a label that has a mistake, the answer would be about another alert.
+  const labels = hasLabels && view.chips.every(({ matcher }) => matcher) ? labelsOf(view.chips) : undefined
   const counts = useMemo(() => countByRoute(groups), [groups])
   const vocabulary = useMemo(
     () => new LabelVocabulary(() => (groups?.alerts ?? []).map(({ labels }) => labels)),
     [groups],
   )
-  const currentMinute = Math.floor(useNow() / minute) * minute
+  const now = useNow()
+  const currentMinute = Math.floor(now / minute) * minute
   const at = view.at === undefined ? currentMinute : Date.parse(view.at)
-  const isNow = view.at === undefined
+  const isPast = at < currentMinute
+  const isNow = !isPast && at <= now
+  // The tree has the routes of today, so a past time needs the present explanation too.
+  const live = useExplanationOf(labels, isPast || isNow ? undefined : at)
+  const past = useExplanationOf(isPast ? labels : undefined, at)
   const { data: records, isPending } = useReceiverRecords()
   const receivers = useMemo(() => summarizeReceivers(records ?? [], isNow), [records, isNow])
-  // Without the receivers, the page would briefly say that one without integrations is notified.
-  const timing = isPending || table === undefined ? undefined : { intervals: table.intervals, at }
+  // Without the receivers, the page would briefly say that one whose attempts all fail is notified.
+  const explanation = labels && !isPending && !(isPast && past.isPending) ? live.data : undefined
+  const healthOf = (receiver: string): Health => receivers.get(receiver)?.health ?? 'working'
+  const answers = explanation && !isPast ? routeAnswers(explanation, isNow ? healthOf : undefined) : []
+  const notifying = new Set(answers.flatMap(({ result, group }) => (result === 'notified' ? group.routeId : [])))
+  const matched = new Map(
+    matchingRoutes(explanation?.routes).map(
+      ({ routeId, result }) => [routeId, result === 'assigned' ? 'target' : 'path'] as const,
+    ),
+  )
   const [isPicking, setPicking] = useState(false)
   const filterBar = useRef<FilterBarHandle>(null)
   const change = (part: Partial<RoutesView>): void =>
@@ -83,26 +95,24 @@ export function RoutesPage() {
         <EvaluationTime at={view.at} onChange={(at) => change({ at })} />
         <Link to="/simulation" preload={false}>{t`Try a configuration`}</Link>
       </div>
-      {timing === undefined && (
-        <p className="quiet">{error === null ? t`Loading routes…` : t`The routes could not be loaded yet.`}</p>
-      )}
       <div role="status">
-        {timing &&
-          matched?.targets.map((route) => (
-            <RoutingResult
-              key={route.id}
-              route={route}
-              receiver={receivers.get(route.receiver)}
-              labels={labels}
-              timing={timing}
-              isNow={isNow}
-            />
-          ))}
+        {labels && explanation === undefined && (
+          <p className="quiet">
+            {live.error === null ? t`Asking the server…` : t`It is not known who is notified: ${live.error.message}`}
+          </p>
+        )}
+        {explanation && isPast && <PastResult past={past.data} error={past.error} present={explanation.routes} />}
+        {explanation && <RoutingResult {...{ explanation, answers, receivers, isNow }} routes={byId} />}
       </div>
-      {table && timing && (
+      {routes && intervals && !isPending ? (
         <div className={`${card.box} ${card.ground}`}>
-          <RouteTree root={table.root} live={{ matched, counts, receivers, timing }} />
+          <RouteTree
+            root={routes.route}
+            live={{ matched, notifying, counts, receivers, isNow, timing: { intervals, at } }}
+          />
         </div>
+      ) : (
+        <p className="quiet">{error === null ? t`Loading routes…` : t`The routes could not be loaded yet.`}</p>
       )}
       {isPicking && (
         <AlertPicker
@@ -112,6 +122,10 @@ export function RoutesPage() {
       )}
     </>
   )
+}
+
+function allRoutes(route: WireRoute): readonly WireRoute[] {
+  return [route, ...route.routes.flatMap(allRoutes)]
 }
 
 function countByRoute(groups: WireGroups | undefined): ReadonlyMap<string, number> {

@@ -24,7 +24,6 @@ import toolbar from '../../components/frame/toolbar.module.css'
 import { useServices } from '../../services.tsx'
 import type { SearchParams } from '../../url-search.ts'
 import { RouteTree } from '../routes/route-tree.tsx'
-import { toRoutingTable } from '../routes/routing-table.ts'
 import { ConfigEditor, type ConfigEditorHandle } from './config-editor.tsx'
 import { MessagePreview } from './message-preview.tsx'
 import type { ConfigSchema } from './schema-completion.ts'
@@ -80,7 +79,7 @@ function SimulationForm({
   const [tab, setTab] = useState<string | number>('routing')
   const { answer, failure } = useAnswerTo<WireConfigCheck>('api/tocsin/v1/simulation/check', text)
   const { problems, routes } = answer ?? {}
-  const tree = useMemo(() => routes && <RouteTree root={toRoutingTable(routes).root} />, [routes])
+  const tree = useMemo(() => routes && <RouteTree root={routes.route} />, [routes])
   const { state, start, cancel } = useSimulation()
   const isRunning = state !== undefined && 'progress' in state
   const hasErrors = problems !== undefined && routes === undefined

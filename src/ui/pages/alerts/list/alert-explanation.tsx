@@ -63,7 +63,8 @@ const marks: Partial<Record<WireOutcome['state'], string>> = {
   unknown: '?',
 }
 
-function OutcomeTable({ explanation: { outcomes, config } }: { readonly explanation: WireExplanation }) {
+/** A row for each receiver: its state, since when, and what comes next. */
+export function OutcomeTable({ explanation: { outcomes, config } }: { readonly explanation: WireExplanation }) {
   return (
     <table className={classes.outcomes}>
       <thead className="visually-hidden">

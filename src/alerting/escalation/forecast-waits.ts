@@ -70,6 +70,11 @@ export class ForecastWaits {
     return undefined
   }
 
+  /** Whether the simulation has given up before this time, so that extra flushes may be missing. */
+  isCutBefore(time: Instant): boolean {
+    return this.#changes > maxChanges && this.#next < time
+  }
+
   /** Simulates the waits until one begins, for the first time or again, and returns that time. */
   nextStart(): Instant {
     const countBegun = (): number => [...this.#progress.values()].filter(Boolean).length

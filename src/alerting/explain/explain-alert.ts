@@ -284,7 +284,7 @@ function explainDestinations(
         const update = deliveries.loops.updateFor(passed, target)
         const isClosed = openIncidents.expectedAt(at, { ...snapshot, groupKey }, target).length > 0
         const own = index === 0 ? forecaster : undefined
-        const nearest = own && isForeseeable ? around(at, own.flushes(target, about)) : undefined
+        const nearest = own && isForeseeable ? around(at, own, own.flushes(target, about)) : undefined
         return {
           ...target,
           status: target.deliveryStatusOf(about),
@@ -298,12 +298,17 @@ function explainDestinations(
     }))
 }
 
-function around(at: Instant, messages: ReturnType<Forecaster['flushes']>): ExplainedTarget['around'] {
+function around(
+  at: Instant,
+  forecaster: Forecaster,
+  messages: ReturnType<Forecaster['flushes']>,
+): ExplainedTarget['around'] {
   let last: Forecast | undefined
   for (let count = 0; count < maxMessages; count++) {
     const { done, value } = messages.next()
     if (done) return value === 'cut' ? undefined : { last, next: undefined }
     if (value.at > at) return { last, next: value }
+    if (forecaster.isExhausted) break
     last = value
   }
   return undefined

@@ -73,6 +73,9 @@ interface HeldAlert {
 /** How many flushes are simulated at most. After that, the forecast is that nothing comes. */
 const maxFlushes = 120
 
+/** How many alerts all simulated flushes together may have, before a look far ahead gives up. It takes about 0.1 s. */
+const maxWork = 25_000
+
 const never = Number.POSITIVE_INFINITY
 
 /** Returns the first flush at `time` or later. */
@@ -96,6 +99,11 @@ export class Forecaster {
     this.#context = context
   }
 
+  /** Whether a caller that follows many messages should stop, because the simulation blocks the event loop. */
+  get isExhausted(): boolean {
+    return this.#results.size * this.#snapshot.alerts.length > maxWork
+  }
+
   /**
    * Returns the first message.
    * @param about only messages with this alert count
@@ -117,7 +125,7 @@ export class Forecaster {
   }
 
   /**
-   * Yields the messages that the coming flushes cause. Returns `cut` if it has reached `maxFlushes`.
+   * Yields the messages that the coming flushes cause. Returns `cut` if it has given up, as at `maxFlushes`.
    * @param about only messages with this alert count
    */
   *flushes(target: Recipient, about?: LabelSet): Generator<Forecast, 'cut' | undefined> {
@@ -130,6 +138,7 @@ export class Forecaster {
     for (let count = 0; count < maxFlushes; count++) {
       const { at, reasons } = waits?.nextNewWait(scheduled) ?? { at: scheduled, reasons: [] }
       if (at >= Math.min(this.#dutyEndsAt, this.#flushes.until ?? never)) return undefined
+      if (waits?.isCutBefore(at)) break
       if (at < dutyStartsAt) continue
       const { notification: passed, isPostponed, changesAt, earlyFlushAt } = this.#flushAt(at, { hasResolved })
       const notification = withLatestRenotify(waits?.withNextStep(passed) ?? passed, reasons)

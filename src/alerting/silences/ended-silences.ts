@@ -12,7 +12,7 @@ import type { Clock } from '../../platform/event-loop/clock.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
 import { computeSlowMatches } from './compute-slow-matches.ts'
-import type { ExpectedSilences } from './expected-silences.ts'
+import type { ExpectedSilences, SilenceSeries } from './expected-silences.ts'
 import { SilenceIndex } from './silence-index.ts'
 import type { SilenceStore } from './silence-store.ts'
 
@@ -80,10 +80,9 @@ export class EndedSilences implements Disposable {
         const end = this.#copies.get(id)?.startsAt.at ?? never.at
         if (end <= now) last = Math.max(last ?? end, end)
       }
-      if (!isForecast) continue
-      for (const series of this.#options.expectedSilences.seriesFor(alert.labels)) {
-        const ended = series.endedBy(now)
-        if (ended && this.#renotifies(ended)) last = Math.max(last ?? 0, ended.endsAt.at)
+      for (const series of isForecast ? this.#seriesFor(alert.labels) : []) {
+        const end = series.endedBy(now)?.endsAt.at
+        if (end !== undefined) last = Math.max(last ?? end, end)
       }
     }
     return last
@@ -92,9 +91,9 @@ export class EndedSilences implements Disposable {
   /** Returns when the next of these silences ends that matches `labels`, or Infinity. */
   nextEnd(labels: LabelSet, after: Instant, receiver: LabelSet | undefined): Instant {
     let next = this.#copies.size === 0 ? Number.POSITIVE_INFINITY : this.#index.nextStart(labels, after, receiver)
-    for (const series of this.#options.expectedSilences.seriesFor(labels)) {
+    for (const series of this.#seriesFor(labels)) {
       const [first] = series.endingAfter(after)
-      if (first && this.#renotifies(first)) next = Math.min(next, first.endsAt.at)
+      next = Math.min(next, first?.endsAt.at ?? next)
     }
     return next
   }
@@ -109,8 +108,17 @@ export class EndedSilences implements Disposable {
 
   /** A silence that was expired before its start has never suppressed anything. */
   #renotifies({ annotations, startsAt, endsAt }: Silence): boolean {
+    return this.#hasOption(annotations) && startsAt.at < endsAt.at
+  }
+
+  #hasOption(annotations: LabelSet): boolean {
     const own = annotations.get(silenceAnnotations.renotify)
-    return (own === '' ? this.#isDefault === true : own === 'true') && startsAt.at < endsAt.at
+    return own === '' ? this.#isDefault === true : own === 'true'
+  }
+
+  /** Returns the schedules with the option. Only a forecast needs their silences before they exist. */
+  #seriesFor(labels: LabelSet): readonly SilenceSeries[] {
+    return this.#options.expectedSilences.seriesFor(labels).filter(({ annotations }) => this.#hasOption(annotations))
   }
 
   #set(silence: Silence): void {

@@ -8,6 +8,7 @@ import type { SilenceStore } from './silence-store.ts'
 
 /** The silences that one schedule is going to create. None of them exists, and none has begun. */
 export interface SilenceSeries {
+  readonly annotations: LabelSet
   /** Yields those that end after `at`, in order. */
   endingAfter(at: Instant): Iterable<Silence>
   /** Returns the last one that has ended by `at`. */

@@ -46,9 +46,11 @@ export function PastResult({ past, error, present }: PastResultProps) {
     <>
       {lines}
       {answers.map((answer) => (
-        <TitledCard key={answer.receiver} title={<span>{titleOf(answer)}</span>}>
+        <TitledCard key={answer.result} title={<span>{titleOf(answer)}</span>}>
           <div className={cardBody}>
-            <OutcomeTable explanation={{ ...past, outcomes: answer.outcomes }} />
+            <div>
+              <OutcomeTable explanation={{ ...past, outcomes: answer.outcomes }} />
+            </div>
           </div>
         </TitledCard>
       ))}
@@ -56,7 +58,8 @@ export function PastResult({ past, error, present }: PastResultProps) {
   )
 }
 
-function titleOf({ result, receiver }: PastAnswer): string {
+function titleOf({ result, outcomes }: PastAnswer): string {
+  const receiver = formatList([...new Set(outcomes.map((each) => each.receiver))])
   if (result === 'not known') return t`May have notified ${receiver}`
   return result === 'notified' ? t`Had notified ${receiver}` : t`Had not notified ${receiver}`
 }

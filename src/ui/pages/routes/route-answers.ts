@@ -52,27 +52,23 @@ export function routeAnswers(
   return groups.flatMap(answersOf).sort((one, other) => results.indexOf(one.result) - results.indexOf(other.result))
 }
 
-/** What the history says about one receiver. */
+/** The receivers about which the history says the same. */
 export interface PastAnswer {
-  readonly receiver: string
   readonly result: (typeof pastResults)[number]
   readonly outcomes: readonly WireOutcome[]
 }
 
 const pastResults = ['notified', 'not known', 'not notified'] as const
 
-/** Returns an answer for each receiver that the explanation of a past time names. */
+/** Sorts the rows of a past time by whether their receiver had been notified through any integration. */
 export function pastAnswers({ outcomes }: Pick<WireExplanation, 'outcomes'>): readonly PastAnswer[] {
   const isOpen = ({ state }: WireOutcome): boolean => ['unknown', 'nothing new', 'sending'].includes(state)
-  return [...Map.groupBy(outcomes, ({ receiver }) => receiver)]
-    .map(
-      ([receiver, own]): PastAnswer => ({
-        receiver,
-        result: own.some(hasReceived) ? 'notified' : own.some(isOpen) ? 'not known' : 'not notified',
-        outcomes: own,
-      }),
-    )
-    .sort((one, other) => pastResults.indexOf(one.result) - pastResults.indexOf(other.result))
+  const byResult = Map.groupBy(Map.groupBy(outcomes, ({ receiver }) => receiver).values(), (own) =>
+    own.some(hasReceived) ? 'notified' : own.some(isOpen) ? 'not known' : 'not notified',
+  )
+  return pastResults
+    .map((result) => ({ result, outcomes: byResult.get(result)?.flat() ?? [] }))
+    .filter(({ outcomes }) => outcomes.length > 0)
 }
 
 /** Returns the routes to which the alert belongs, and all routes above them. */

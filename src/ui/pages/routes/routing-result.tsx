@@ -78,9 +78,7 @@ function AnswerCard({ answer, title, explanation, routes, receivers, isNow }: An
             <Suppression key={suppression.reason} suppression={suppression} explanation={explanation} isNow={isNow} />
           ))}
         {result === 'no integrations' && <p>{t`It has no integrations.`}</p>}
-        {result === 'replaced' && (
-          <p>{t`Its attempts fail. Tocsin keeps trying, and it takes over again once one succeeds.`}</p>
-        )}
+        {result === 'replaced' && <p>{t`All attempts fail. It takes over again as soon as one succeeds.`}</p>}
         {isFailing && fallback !== undefined && !(isNow && delivery.standIns.length > 0) && (
           <p>{t`If it keeps failing, ${fallback} stands in.`}</p>
         )}

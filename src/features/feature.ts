@@ -126,6 +126,8 @@ export interface Contribution {
 
 export interface ExplanationSection {
   readonly fields?: w.Fields
+  /** Computes what the explanation needs, and keeps it until the result is disposed. */
+  prepare?(labels: LabelSet, at: Instant): Promise<Disposable | { readonly problem: string }>
   /** @param at now, or a later time */
   explain(labels: LabelSet, at: Instant): { readonly fields?: object; readonly sentences: readonly string[] }
 }

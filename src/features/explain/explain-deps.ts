@@ -7,7 +7,6 @@ import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { ExplanationSection } from '../feature.ts'
 import type { HistoryReader } from '../history/searchable-history.ts'
-import type { ComingSilences } from '../schedules/coming-silences.ts'
 import type { PastDeps } from './explain-from-history.ts'
 import type { AlertFacts, Outcome } from './outcome.ts'
 import type { WireExplainedGroup, WireExplanation } from './schema.ts'
@@ -16,7 +15,6 @@ export interface ExplainDeps extends ApiDeps, Pick<PastDeps, 'routePast'> {
   readonly history: HistoryReader | undefined
   /** What other features add. */
   readonly sections: readonly ExplanationSection[]
-  readonly comingSilences: Pick<ComingSilences, 'prepare'>
   /** See `UnconfirmedAlerts.waitsUntil`. */
   waitsUntil(alert: Alert, at: Instant): Instant
   /** See `explainAlert`. */

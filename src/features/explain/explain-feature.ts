@@ -3,7 +3,6 @@
 import { explainAlert } from '../../alerting/explain/explain-alert.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { historyFeature } from '../history/history-feature.ts'
-import { schedulesFeature } from '../schedules/schedules-feature.ts'
 import { explainRoute } from './explain-route.ts'
 import { PastConfigs } from './past-configs.ts'
 
@@ -18,7 +17,6 @@ export function explainFeature({ api, coordinator, installed, options }: Needs):
   const route = explainRoute({
     ...api,
     history,
-    comingSilences: installed.of(schedulesFeature).coming,
     sections: installed.all.flatMap(({ explanation }) => explanation ?? []),
     explain: (labels, at) => explainAlert(labels, at, coordinator.flushContext),
     waitsUntil: (alert, at) => coordinator.unconfirmed.waitsUntil(alert, at),

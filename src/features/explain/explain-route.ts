@@ -47,9 +47,12 @@ export function explainRoute(deps: ExplainDeps): TocsinRoute {
       const labels =
         text === undefined ? await findLabels(deps, fingerprint ?? '') : parseLabels(text, deps.options.matcherMode)
       if (typeof labels === 'string') return errorResponse(400, labels)
-      const prepared = await deps.comingSilences.prepare(labels, at ?? deps.clock.now())
-      if ('problem' in prepared) return errorResponse(503, prepared.problem)
-      using _ = prepared
+      using held = new DisposableStack()
+      for (const section of deps.sections) {
+        const prepared = await section.prepare?.(labels, at ?? deps.clock.now())
+        if (prepared && 'problem' in prepared) return errorResponse(503, prepared.problem)
+        held.use(prepared)
+      }
       const { explainSubject } = await import('./explain-subject.ts')
       return { json: await explainSubject(deps, labels, at) }
     },

@@ -34,10 +34,6 @@ interface Needs
   readonly ports: SchedulePorts
 }
 
-interface Schedules extends Contribution {
-  readonly coming: Pick<ComingSilences, 'prepare'>
-}
-
 export function schedulesFeature({
   logger,
   api,
@@ -46,7 +42,7 @@ export function schedulesFeature({
   membership,
   coordinator,
   ...needs
-}: Needs): Schedules {
+}: Needs): Contribution {
   const opened = new AsyncDisposableStack()
   const expander = (): Expand => ports.expandRecurrence ?? opened.use(recurrenceWorker(needs.clock)).expand
   const store = new ScheduleStore(needs)
@@ -74,9 +70,11 @@ export function schedulesFeature({
     labels: ['change'],
   })
   return {
-    coming,
     routes: scheduleRoutes({ ...api, silences: needs.silences, schedules: { store, runner, expand } }),
-    explanation: { explain: (labels, at) => ({ sentences: coming.explain(labels, at) }) },
+    explanation: {
+      prepare: (labels, at) => coming.prepare(labels, at),
+      explain: (labels, at) => ({ sentences: coming.explain(labels, at) }),
+    },
     metrics: [states, changes],
     counts: { 'schedule changed': ({ change }) => changes.add(1, change) },
     logLines: {

@@ -20,7 +20,7 @@ export interface SilenceSeries {
 /** Returns a series for each schedule that matches the labels. */
 export type FindSeries = (labels: LabelSet) => readonly SilenceSeries[]
 
-/** One schedule for the days and one for the nights have no gap. After this many silences in a row, none is in sight. */
+/** A schedule for the days and one for the nights leave no gap. After this many silences, no end is in sight. */
 const maxInARow = 50
 
 /** Has the queries of `SilenceStore`. Up to the present, the results are the same. */

@@ -40,7 +40,10 @@ export function apiSources({ clock, coordinator, notificationLog, lastResults, m
       latestResult(lastResults.find(groupKey, integration), notificationLog.find(groupKey, integration)),
     awaitedInstance: (groupKey, integration) => membership.turns.awaited(entryKey(groupKey, integration)),
     deliveryState: (receiver) => coordinator.deliveries.stateOf(receiver),
-    integrationRecord: (integration) => lastResults.recordOf(integration),
+    integrationRecord: (integration) => ({
+      ...lastResults.recordOf(integration),
+      ...(!coordinator.current.receivers.has(integration.receiver) && { isUnused: true as const }),
+    }),
   } satisfies Partial<ApiDeps>
 }
 

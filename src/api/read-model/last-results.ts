@@ -35,6 +35,8 @@ export type NotificationResult =
 
 /** The last success and the last failure of an integration. */
 export interface IntegrationRecord {
+  /** Present if nothing can be sent to its receiver, because no route uses it. */
+  readonly isUnused?: true
   readonly lastSent?: { readonly at: Instant; readonly groupKey: string }
   /** The last success of any other instance of the cluster. The other fields are only about this instance. */
   readonly lastSentByOther?: { readonly at: Instant; readonly groupKey: string }

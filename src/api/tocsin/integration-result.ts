@@ -52,8 +52,10 @@ function wireRecord({
   lastTested,
   lastChanged,
   lastFailed,
+  isUnused,
 }: IntegrationRecord): Omit<WireReceiverRecord['integrations'][number], 'name' | 'index'> {
   return {
+    ...(isUnused && { isUnused }),
     ...(lastSent === undefined ? {} : { lastSent: { ...lastSent, at: isoTime(lastSent.at) } }),
     ...(lastSentByOther && { lastSentByOther: { ...lastSentByOther, at: isoTime(lastSentByOther.at) } }),
     ...(lastTested && { lastTested: { at: isoTime(lastTested.at) } }),

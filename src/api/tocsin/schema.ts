@@ -125,6 +125,7 @@ export const WireReceiverRecord = w.component(
       w.object({
         name: w.text,
         index: w.number,
+        isUnused: w.optional(v.literal(true), 'Present if nothing can be sent to its receiver, because no route uses it.'),
         lastSent: w.optional(w.object({ at: w.time, groupKey: w.text })),
         lastSentByOther: w.optional(w.object({ at: w.time, groupKey: w.text }), 'The last success of another replica. `lastSent` and `lastFailed` are only about this one.'),
         lastTested: w.optional(w.object({ at: w.time }), 'The last test that has succeeded.'),

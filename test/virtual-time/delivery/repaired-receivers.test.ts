@@ -92,3 +92,11 @@ test('a notification that is still refused after a successful test is a failure 
   await server.until(200)
   expect(await state()).toBe('failing')
 })
+
+test('a receiver is not failing while no route uses it', async () => {
+  await using server = await afterFailure(hooks('bad'))
+  await server.reload({ route: { receiver: 'none' }, receivers: [...hooks('bad').receivers, { name: 'none' }] })
+  expect((await server.states()).split(',').toSorted()).toEqual(['empty', 'unused'])
+  await server.reload(hooks('bad'))
+  expect(await server.states()).toBe('failing')
+})

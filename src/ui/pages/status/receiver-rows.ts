@@ -46,7 +46,10 @@ function stateOf({
   lastTested,
   lastChanged,
   lastFailed,
+  isUnused,
 }: Integration): ReceiverRow['state'] {
+  // No notification can end the failure of a receiver that has lost its last route.
+  if (isUnused && lastFailed) return 'unused'
   if (lastFailed?.isPartial && lastFailed.at === lastSent?.at) return 'partial'
   if (isLater(lastFailed, lastSent)) return isLater(lastSentByOther, lastFailed) ? 'failed here' : 'failing'
   return [lastSent, lastSentByOther, lastTested].some((each) => each && !isLater(lastChanged, each))

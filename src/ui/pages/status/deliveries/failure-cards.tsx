@@ -52,6 +52,7 @@ function FailureCard({
   receiver,
   integration,
   state,
+  isUnused,
   current,
   letters,
   maxLetters,
@@ -64,7 +65,9 @@ function FailureCard({
     'failed here': t`${receiver} failed on this replica, but another one has delivered since`,
     partial: t`${receiver} was only partly notified`,
     working: t`${receiver} works again, but has dead letters`,
-    removed: t`${receiver} has dead letters from a removed integration`,
+    removed: isUnused
+      ? t`${receiver} has dead letters, but no route uses it`
+      : t`${receiver} has dead letters from a removed integration`,
   }
   const note = (
     <>

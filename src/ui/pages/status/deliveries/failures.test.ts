@@ -45,3 +45,9 @@ test('the current error has the letters whose error only adds to it', () => {
 test('the current error comes first if no letter has it', () => {
   expect([...byError([letter('a', 'status 400')], 'status 503').keys()]).toEqual(['status 503', 'status 400'])
 })
+
+test('the letters of a receiver that no route uses count as those of a removed integration', () => {
+  const records = [{ name: 'tickets', integrations: [{ ...webhook, lastFailed, isUnused: true as const }] }]
+  expect(findFailures(records, [])).toEqual([])
+  expect(findFailures(records, [letter('a', 'x')])).toMatchObject([{ state: 'removed', isUnused: true }])
+})

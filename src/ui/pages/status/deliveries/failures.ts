@@ -7,8 +7,10 @@ import { hasProblem, type ReceiverRow, receiverRows } from '../receiver-rows.ts'
 
 /** An integration that is failing, or has dead letters, or both. */
 export interface Failure extends Pick<WireDeadLetter, 'receiver' | 'integration'> {
-  /** `removed` if the configuration no longer has the integration. */
+  /** `removed` if the configuration no longer has the integration, or no longer uses it. */
   readonly state: ReceiverRow['state'] | 'removed'
+  /** Whether the configuration has the receiver, but no route uses it. */
+  readonly isUnused?: boolean
   /** Undefined unless the integration is still failing. */
   readonly current: NonNullable<ReceiverRow['integration']>['lastFailed']
   /** Newest first. */
@@ -23,14 +25,18 @@ export function findFailures(
   const unclaimed = Map.groupBy(all, ({ receiver, integration }) => targetLabel(receiver, integration))
   const failures: Failure[] = []
   for (const { receiver, integration, state } of receiverRows(records)) {
-    if (integration === undefined) continue
+    if (integration === undefined || integration.isUnused) continue
     const current = hasProblem({ state }) ? integration.lastFailed : undefined
     const letters = unclaimed.get(targetLabel(receiver, integration)) ?? []
     unclaimed.delete(targetLabel(receiver, integration))
     if (current || letters.length > 0) failures.push({ receiver, integration, state, current, letters })
   }
-  for (const letters of unclaimed.values())
-    if (letters[0]) failures.push({ ...letters[0], state: 'removed', current: undefined, letters })
+  const unused = new Set(records.flatMap(({ name, integrations }) => (integrations[0]?.isUnused ? name : [])))
+  for (const letters of unclaimed.values()) {
+    const [first] = letters
+    if (first)
+      failures.push({ ...first, state: 'removed', isUnused: unused.has(first.receiver), current: undefined, letters })
+  }
   return failures
 }
 

@@ -126,13 +126,29 @@ export function replacementsOf(member: string, active: readonly Override[]): rea
   }
 }
 
-/** Whether later overrides of the same member cover all that is left of an override at `now`. */
+/**
+ * Returns the override of a member that applies in each part of a period, in order. Undefined stands for a part without
+ * one.
+ */
+export function appliedOverrides(
+  { receiver, ...period }: Pick<Override, 'receiver' | keyof Period>,
+  all: readonly Override[],
+): readonly (Override | undefined)[] {
+  const own = all
+    .filter((each) => each.receiver === receiver)
+    .sort((one, other) => (takesPriority(one, other) ? -1 : 1))
+  const edges = own.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt])
+  const starts = new Set([period.startsAt, ...edges].filter((at) => isDuring(period, at)).sort((a, b) => a - b))
+  return Array.from(starts, (at) => own.find((each) => isDuring(each, at)))
+}
+
+/**
+ * Whether later overrides give all that is left of an override at `now` to others. One that names the same replacement
+ * takes nothing away.
+ */
 export function isSuperseded(override: Override, all: readonly Override[], now: Instant): boolean {
-  const later = all.filter((other) => other.receiver === override.receiver && takesPriority(other, override))
-  let coveredUntil = Math.max(override.startsAt, now)
-  for (const { startsAt, endsAt } of later.sort((one, other) => one.startsAt - other.startsAt))
-    if (startsAt <= coveredUntil) coveredUntil = Math.max(coveredUntil, endsAt)
-  return coveredUntil >= override.endsAt
+  const left = { ...override, startsAt: Math.max(override.startsAt, now) }
+  return appliedOverrides(left, all).every((applied) => applied !== undefined && applied.by !== override.by)
 }
 
 function takesPriority(one: Override, other: Override): boolean {
@@ -155,22 +171,26 @@ export function overridesOf(rota: Rota, all: readonly Override[]): readonly Over
 }
 
 /**
- * Whether an override puts someone else on call in a rota at any time, or would without later overrides of the same
- * member. After `maxSlots` without a change, the answer is yes.
+ * Whether an override puts someone else on call in a rota at any time, or would without the same member's later
+ * overrides, or without all of them. After `maxSlots` without a change, the answer is yes.
  * @param rest all other overrides
  */
 export function changesRota(override: Override, rota: Rota, rest: readonly Override[]): boolean {
   if (!overridesOf(rota, [...rest, override]).includes(override)) return false
-  const others = rest.filter(
-    ({ receiver, createdAt }) => receiver !== override.receiver || createdAt < override.createdAt,
+  const ofOthers = rest.filter(({ receiver }) => receiver !== override.receiver)
+  const earlier = rest.filter(
+    ({ receiver, createdAt }) => receiver === override.receiver && createdAt < override.createdAt,
   )
-  const withIt = [...others, override]
-  let at = override.startsAt
-  for (let slots = 0; slots < maxSlots && at < override.endsAt; slots++) {
-    if (onCallAt(rota, withIt, at).receiver !== onCallAt(rota, others, at).receiver) return true
-    at = periodAt(rota, withIt, at).endsAt
+  const differsFrom = (others: readonly Override[]): boolean => {
+    const withIt = [...ofOthers, override]
+    let at = override.startsAt
+    for (let slots = 0; slots < maxSlots && at < override.endsAt; slots++) {
+      if (onCallAt(rota, withIt, at).receiver !== onCallAt(rota, others, at).receiver) return true
+      at = periodAt(rota, [...others, override], at).endsAt
+    }
+    return at < override.endsAt
   }
-  return at < override.endsAt
+  return differsFrom(ofOthers) || (earlier.length > 0 && differsFrom([...ofOthers, ...earlier]))
 }
 
 export function isDuring({ startsAt, endsAt }: Period, at: Instant): boolean {

@@ -214,7 +214,7 @@ export class Clients {
     const until = this.#now + step.for * 1000
     const body = { receiver: shift?.receiver, by: `${name}-${step.by}`, endsAt: iso(until), createdBy: 'on-call' }
     const made = await member.call<WireOverride>(`POST ${own}/overrides`, body)
-    if (made !== undefined) this.#confirm([member], { ...overrideFact(made), until })
+    if (made !== undefined && !made.kept) this.#confirm([member], { ...overrideFact(made), until })
   }
 
   async #removeOverride(member: Member): Promise<void> {
@@ -237,7 +237,7 @@ function send(member: Member, alert: string, times: object): Promise<unknown> {
   return member.call('POST /api/v2/alerts', [{ labels, generatorURL: 'http://prometheus.example', ...times }])
 }
 
-type WireOverride = Readonly<Record<'id' | 'receiver' | 'by', string>>
+type WireOverride = Readonly<Record<'id' | 'receiver' | 'by', string>> & { readonly kept?: boolean }
 
 function overrideFact({ id, receiver, by }: WireOverride): Omit<Fact, 'until'> {
   return { kind: 'override', id, alert: `${receiver} ${by}` }

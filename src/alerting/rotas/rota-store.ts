@@ -5,6 +5,7 @@ import { randomUUID } from 'node:crypto'
 import * as v from 'valibot'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import {
+  appliedOverrides,
   changesRota,
   dutyAt,
   isDuring,
@@ -44,6 +45,13 @@ interface StoredOverride extends Override {
   readonly removedBy?: string
 }
 
+interface AddedOverride {
+  readonly override: Override
+  readonly written: RecordWrite
+  /** Whether nothing was added. `override` is then the one that applies at the requested start. */
+  readonly isKept: boolean
+}
+
 interface RotaStoreOptions {
   readonly clock: Clock
   readonly bus: EventBus
@@ -71,6 +79,8 @@ export class RotaStore {
   readonly #views = new Map<string, RotaView>()
   /** When a reload has last put someone else on call, by rota. */
   readonly #reloadedAt = new Map<string, Instant>()
+  /** The ids of the overrides whose last write is under way, or has failed. */
+  readonly #unwritten = new Set<string>()
   #revision = 0
 
   constructor(options: RotaStoreOptions) {
@@ -194,25 +204,34 @@ export class RotaStore {
     return Array.from(this.#rotas).flatMap(([name, rota]) => (changesRota(override, rota, near) ? name : []))
   }
 
-  /** Whether an override will have no further effect, because later ones of the same member cover its time. */
+  /** Whether an override will have no further effect, because later ones give its time to others. */
   isSuperseded(override: Override): boolean {
     return isSuperseded(override, this.#inForceDuring(override), this.#options.clock.now())
   }
 
-  /** Adds an override, or returns why that is not possible. A start in the past counts as now. */
-  addOverride(input: OverrideInput): { readonly refusal: string } | { override: Override; written: RecordWrite } {
+  /**
+   * Adds an override, or returns why that is not possible. A start in the past counts as now. Adds nothing if `by`
+   * already replaces the member for the whole period.
+   */
+  addOverride(input: OverrideInput): { readonly refusal: string } | AddedOverride {
     const now = this.#options.clock.now()
     const others = this.overrides()
     // Of two overrides of one member, the later one must count, even within a millisecond.
     const createdAt = Math.max(now, ...others.map((other) => other.createdAt + 1))
     const override = { ...input, startsAt: Math.max(input.startsAt, now), id: randomUUID(), createdAt }
-    const refusal =
+    const mistake =
       findMismatch(override, this.#rotas)?.problem ??
-      (override.endsAt <= override.startsAt ? 'an override must end after its start, and in the future' : undefined) ??
+      (override.endsAt <= override.startsAt ? 'an override must end after its start, and in the future' : undefined)
+    if (mistake !== undefined) return { refusal: mistake }
+    const near = this.#inForceDuring(override)
+    const applied = appliedOverrides(override, near)
+    if (applied.every((each): each is Override => each?.by === override.by) && applied[0] !== undefined)
+      return { override: applied[0], written: this.#ensureWritten(applied), isKept: true }
+    const refusal =
       (others.length >= maxOverrides ? `there are ${maxOverrides} overrides already: remove some` : undefined) ??
-      findCircle(override, this.#inForceDuring(override))
+      findCircle(override, near)
     if (refusal !== undefined) return { refusal }
-    return { override, written: this.#write({ ...override, madeFor: this.rotasChangedBy(override) }) }
+    return { override, written: this.#write({ ...override, madeFor: this.rotasChangedBy(override) }), isKept: false }
   }
 
   /** Ends an override now. Returns undefined if there is no such override, or if it has ended. */
@@ -227,8 +246,18 @@ export class RotaStore {
     this.#revision = Math.max(this.#revision + 1, Math.floor((this.#options.clock.now() - firstRevisionAt) / second))
   }
 
-  #write(override: StoredOverride): RecordWrite {
-    return this.#records.set(override.id, override, { expiresAt: override.endsAt + retention })
+  async #write(override: StoredOverride): RecordWrite {
+    this.#unwritten.add(override.id)
+    const error = await this.#records.set(override.id, override, { expiresAt: override.endsAt + retention })
+    if (error === undefined) this.#unwritten.delete(override.id)
+    return error
+  }
+
+  /** A request that is repeated while the disk fails must not be confirmed, so what it relies on is written again. */
+  async #ensureWritten(overrides: readonly Override[]): RecordWrite {
+    const ids = new Set(overrides.map(({ id }) => id)).intersection(this.#unwritten)
+    const stored = [...ids].flatMap((id) => this.#records.get(id) ?? [])
+    return (await Promise.all(stored.map((each) => this.#write(each)))).find(Boolean)
   }
 
   #viewOf(name: string): RotaView | undefined {

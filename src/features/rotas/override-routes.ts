@@ -36,7 +36,10 @@ export function overrideRoutes(rotas: RotaStore, scheduler: FairScheduler): read
       permission: 'silence',
       summary: 'Replace a member in every rota for a time',
       body: WirePostableOverride,
-      responses: { 200: { description: 'The new override', schema: WireOverride }, ...refusals },
+      responses: {
+        200: { description: 'The new override, or with `kept` an existing one', schema: WireOverride },
+        ...refusals,
+      },
       async handle({ body: { receiver, by, startsAt = 0, endsAt, createdBy: claimed, comment }, caller }) {
         const bounded = refuseBounds(caller)
         if (bounded !== undefined) return bounded
@@ -45,7 +48,8 @@ export function overrideRoutes(rotas: RotaStore, scheduler: FairScheduler): read
         const added = rotas.addOverride({ receiver, by, startsAt, endsAt, createdBy, ...(comment && { comment }) })
         if ('refusal' in added) return errorResponse(400, added.refusal)
         const error = await added.written
-        return error === undefined ? { json: wireOverride(added.override, rotas) } : notOnDisk(error)
+        if (error !== undefined) return notOnDisk(error)
+        return { json: { ...wireOverride(added.override, rotas), ...(added.isKept && { kept: true }) } }
       },
     }),
     defineRoute({

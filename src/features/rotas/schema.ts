@@ -24,7 +24,11 @@ export const WireOverride = w.component('Override', 'Replaces a member in every 
   comment: w.optional(w.text),
   rotas: w.optional(w.list(w.text), 'The rotas in which it puts someone else on call. Empty if the member has no shift in that time. Absent with `problem`.'),
   formerRotas: w.optional(w.list(w.text), 'The rotas that it changed when it was made, and in which the member has no shift in that time any more. Absent if there are none.'),
-  problem: w.optional(w.text, 'Present if the override has no effect since a reload, from a later time on, or because later overrides cover it: why.'),
+  problem: w.optional(w.text, 'Present if the override has no effect since a reload, from a later time on, or because later overrides give its time to others: why.'),
+  kept: w.optional(
+    w.boolean,
+    'Present in the response to a POST that has changed nothing, because `by` already replaces the member for the whole period. This override is the one that applies at the requested start.',
+  ),
 })
 export type WireOverride = w.Json<typeof WireOverride>
 

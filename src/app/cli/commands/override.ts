@@ -59,6 +59,7 @@ const add = defineCommand({
     }
     await using api = await connect({ flags, io })
     const added = await api.post<WireOverride>(path, body, { key: 'id' })
+    if (added.kept) io.stderr(`Nothing was changed: ${by} already replaces ${receiver} for this whole period.\n`)
     if (flags.output === 'json') io.stdout(jsonLine(added))
     else print([added], { flags, io })
     return 0

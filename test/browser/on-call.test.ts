@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import type { WireShift } from '../../src/features/rotas/schema.ts'
+import { day } from '../../src/model/time/instant.ts'
 import { accessibilityFaults, type PageFixture, pageFixture } from '../support/page-fixture.ts'
 import { runCommand } from '../support/run-command.ts'
 
@@ -139,4 +140,49 @@ test('a shift cannot be taken over until a deleted end is entered again', async 
   await dialog.getByText('Enter a date and a time.').waitFor()
   await end.fill(text)
   expect(await submit.isEnabled()).toBe(true)
+})
+
+test('taking over your own covered shift ends each cover that the dialog lists, and no other', async () => {
+  const inDays = (days: number) => new Date(Date.now() + days * day).toISOString()
+  const rotations = [{ from: inDays(-1).slice(0, 16).replace('T', ' '), every: '7d', receivers: ['ann', 'bob'] }]
+  const members = ['ann', 'bob'].map((name) => ({ name, webhook_configs: [{ url: 'http://127.0.0.1:1' }] }))
+  const receivers = [{ name: 'duty', rota: { rotations } }, ...members]
+  await using pair = await pageFixture({ configuration: JSON.stringify({ route: { receiver: 'duty' }, receivers }) })
+  const run = (line: string) => runCommand([...line.split(' '), `--alertmanager.url=${pair.router.url}`])
+  const cover = (period: string) => run(`override add ann --by=bob ${period}`)
+  await cover('--duration=1d')
+  await cover('--duration=10d')
+  await cover(`--start=${inDays(13)} --duration=1d --comment=Dentist`)
+  expect((await cover('--duration=2d')).stderr).toContain('Nothing was changed')
+  await using opened = await pair.open('/on-call', { viewport: { width: 360, height: 640 } })
+  const { page } = opened
+  await page.getByRole('button', { name: 'Take over' }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByText('ann', { exact: true }).click()
+  await dialog.getByText('It also ends for its time outside this shift.').waitFor()
+  expect(await dialog.getByRole('listitem').count()).toBe(2)
+  expect(await accessibilityFaults(page)).toEqual([])
+  await dialog.getByRole('button', { name: 'Take over' }).dblclick()
+  await page.getByText('Ended the cover for ann.').waitFor()
+  expect(JSON.parse((await run('override query -o json')).stdout)).toMatchObject([{ comment: 'Dentist' }])
+  const listed: WireShift[] = JSON.parse((await run(`rota --from=${inDays(-0.5)} --to=${inDays(1)} -o json`)).stdout)
+  expect(listed.map(({ receiver }) => receiver)).toEqual(['ann', 'bob', 'ann'])
+  expect(opened.complaints).toEqual([])
+})
+
+test('a dialog offers no swap for a shift that a third member would get, and does not undo the cover of a colleague', async () => {
+  const [own, later, third] = (await (await shifts('receiver=secondary')).json()) as WireShift[]
+  await using opened = await fixture.open('/on-call')
+  const { page } = opened
+  await page.getByRole('region', { name: 'secondary' }).getByRole('button', { name: 'Take over' }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByText(later?.receiver ?? '', { exact: true }).click()
+  await dialog.getByText(`the next shift of ${later?.receiver} would go to ${third?.receiver}.`).waitFor()
+  expect(await dialog.getByRole('checkbox').count()).toBe(0)
+
+  const { stdout } = await run(`override add ${own?.receiver} --by=${later?.receiver} --end=${own?.endsAt} -o json`)
+  onTestFinished(async () => void (await run(`override remove ${JSON.parse(stdout).id}`)))
+  await dialog.getByRole('button', { name: 'Take over' }).click()
+  await page.getByText('Nothing was changed').waitFor()
+  expect(await page.getByRole('button', { name: 'Undo' }).count()).toBe(0)
 })

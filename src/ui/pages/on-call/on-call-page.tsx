@@ -37,11 +37,12 @@ export function OnCallPage() {
   const weeks = Array.from({ length: weeksShown }, (_, week) => mondayOf(week))
   const period = { from: mondayOf(0).start, to: mondayOf(weeksShown).start }
   const { data: shifts, error } = useShifts(period.from, mondayOf(weeksListed).start)
-  const { data: operation } = useOperation()
+  const { data: operation, error: operationError } = useOperation()
+  const failure = error ?? operationError
   return (
     <>
       <PageTitle>{t`On call`}</PageTitle>
-      <FieldError text={error === null ? undefined : failureText(error)} />
+      <FieldError text={failure === null ? undefined : t`The shifts could not be loaded: ${failure.message}`} />
       {operation !== undefined && operation.rotas === undefined && (
         <p className="quiet">{t`No rotas are configured. Add the rota key to a receiver to see who is on call.`}</p>
       )}
@@ -127,13 +128,19 @@ function Replacing({ insteadOf }: WireShift) {
 
 function Overrides() {
   const { toasts } = useServices()
-  const { data: overrides = [] } = useOverrides()
+  const { data: overrides = [], error } = useOverrides()
   const { remove } = useOverrideChanges()
   const mayOverride = useMayOverride()
-  if (overrides.length === 0) return null
+  if (overrides.length === 0)
+    return <FieldError text={error === null ? undefined : t`The overrides could not be loaded: ${error.message}`} />
   const end = ({ id, by, receiver }: WireOverride): void =>
     void remove(id).then(
-      () => toasts.done(t`Removed the override: ${by} instead of ${receiver}.`),
+      (isRemoved) =>
+        toasts.done(
+          isRemoved
+            ? t`Removed the override: ${by} instead of ${receiver}.`
+            : t`The override had already ended: ${by} instead of ${receiver}.`,
+        ),
       (error) => toasts.failed(failureText(error)),
     )
   return (

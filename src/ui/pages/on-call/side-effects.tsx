@@ -2,20 +2,18 @@
 // in that time.
 
 import { t } from '@lingui/core/macro'
-import type { WireOverride, WireShift } from '../../../features/rotas/schema.ts'
+import type { WireShift } from '../../../features/rotas/schema.ts'
+import { FieldError } from '../../components/field/field-error.tsx'
 import classes from './on-call-page.module.css'
-import { useShifts } from './use-shifts.ts'
+import { type Cover, useShifts } from './use-shifts.ts'
 
-export function SideEffects({
-  receiver,
-  by,
-  startsAt,
-  endsAt,
-}: Pick<WireOverride, 'receiver' | 'by' | 'startsAt' | 'endsAt'>) {
+export function SideEffects({ receiver, by, startsAt, endsAt }: Cover) {
   const from = Date.parse(startsAt)
   const to = Date.parse(endsAt)
-  const { data: before } = useShifts(from, to)
-  const { data: after } = useShifts(from, to, { replace: receiver, by })
+  const { data: before, error: errorBefore } = useShifts(from, to)
+  const { data: after, error: errorAfter } = useShifts(from, to, { replace: receiver, by })
+  const error = errorBefore ?? errorAfter
+  if (error !== null && from < to) return <FieldError text={t`The shifts could not be loaded: ${error.message}`} />
   if (before === undefined || after === undefined) return null
   // A shift may reach beyond the period, in which nothing changes.
   const covers = (old: WireShift, shift: WireShift): boolean =>

@@ -1,5 +1,5 @@
 // Asks who takes over a shift. By default, the override lasts for the rest of the shift, so that choosing a member is
-// enough.
+// enough. Choosing the member whose covered shift it is ends the cover instead.
 
 import { t } from '@lingui/core/macro'
 import { useState } from 'react'
@@ -13,11 +13,12 @@ import { TextField } from '../../components/field/text-field.tsx'
 import { DateTimeField } from '../../components/time/date-time-field.tsx'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
+import { EndedCovers, useCovers } from './ended-covers.tsx'
 import classes from './on-call-page.module.css'
 import { Period } from './shift-times.tsx'
 import { SideEffects } from './side-effects.tsx'
-import { useColleagues } from './use-shifts.ts'
-import { useTakeOver } from './use-take-over.ts'
+import { useColleagues, useTakers } from './use-shifts.ts'
+import { takeOverKey, useTakeBack, useTakeOver } from './use-take-over.ts'
 
 interface TakeOverDialogProps {
   readonly shift: WireShift
@@ -27,7 +28,7 @@ interface TakeOverDialogProps {
 }
 
 export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
-  const { clock, settings } = useServices()
+  const { clock, queries, settings } = useServices()
   const zone = useObservable(settings.timeZone)
   const { receiver, insteadOf } = shift
   const colleaguesOf = useColleagues()
@@ -37,32 +38,47 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
   const [endsAt, setEnd] = useState<string | undefined>(shift.endsAt)
   const period = startsAt !== undefined && endsAt !== undefined ? { startsAt, endsAt } : undefined
   const [comment, setComment] = useState('')
-  const [isSwap, setIsSwap] = useState(false)
+  // A colleague's change may make another shift the next one, to which the user has not agreed.
+  const [swappedStart, setSwappedStart] = useState<string>()
+  const isTakenBack = by === insteadOf
+  const covers = useCovers(shift) ?? []
+  const cover = by === null || period === undefined || isTakenBack ? undefined : { receiver, by, ...period }
+  const isTaken = isOnly(by, useTakers(shift, cover))
   const isWholeShift = startsAt === shift.startsAt && endsAt === shift.endsAt
   const inReturn = later.find(
     (each) => isWholeShift && each.receiver === by && each.insteadOf === undefined && each.startsAt >= shift.endsAt,
   )
-  const { mutate, error, isPending } = useTakeOver(onClose)
-  const back =
-    isSwap && inReturn
-      ? { startsAt: inReturn.startsAt, endsAt: inReturn.endsAt, receiver: inReturn.receiver, by: receiver }
-      : undefined
+  const returned = cover &&
+    inReturn && { receiver: inReturn.receiver, by: receiver, startsAt: inReturn.startsAt, endsAt: inReturn.endsAt }
+  const returnedTo = useTakers(inReturn, returned)
+  const maySwap = isTaken && isOnly(receiver, returnedTo)
+  const back = maySwap && returned?.startsAt === swappedStart ? returned : undefined
+  const takeOver = useTakeOver(onClose)
+  const takeBack = useTakeBack(onClose)
+  const { error } = isTakenBack ? takeBack : takeOver
+  const isReady = !takeOver.isPending && !takeBack.isPending && (isTakenBack ? covers.length > 0 : cover !== undefined)
   const submit = (): void => {
-    if (by === null || period === undefined) return
+    // The second click of a double click may come before the button is disabled.
+    if (queries.isMutating({ mutationKey: takeOverKey }) > 0) return
+    if (isTakenBack) takeBack.mutate({ member: by, covers })
+    if (cover === undefined) return
     const about = { createdBy: settings.creator.value || 'Someone', comment: comment.trim() }
-    mutate([{ receiver, by, ...period, ...about }, ...(back ? [{ ...back, ...about }] : [])])
+    takeOver.mutate({ overrides: [{ ...cover, ...about }, ...(back ? [{ ...back, ...about }] : [])], isTaken })
   }
   const [firstStart] = useState(() => new Date(Math.max(Date.parse(shift.startsAt), clock.now())).toISOString())
   const shownStart = startsAt === shift.startsAt ? firstStart : startsAt
   const errorOf = (at: string | undefined) => (at === undefined ? t`Enter a date and a time.` : undefined)
-  const others = colleaguesOf(receiver).filter((member) => member !== insteadOf)
+  const members = new Set([...(insteadOf === undefined ? [] : [insteadOf]), ...colleaguesOf(receiver)])
+  const others = returnedTo?.filter((member) => member !== receiver).join(', ')
   return (
     <DialogForm
       title={t`Take over the shift of ${receiver}`}
-      description={t`During this period, the chosen member covers for ${receiver} in every rota and is notified of firing alerts.`}
-      submit={
-        <Button type="submit" variant="primary" disabled={isPending || by === null || !period}>{t`Take over`}</Button>
+      description={
+        isTakenBack
+          ? t`This ends the cover for ${by} that is listed below, in every rota. Hours that have passed stay as they are.`
+          : t`During this period, the chosen member covers for ${receiver} in every rota and is notified of firing alerts.`
       }
+      submit={<Button type="submit" variant="primary" disabled={!isReady}>{t`Take over`}</Button>}
       onSubmit={submit}
       onClose={onClose}
     >
@@ -70,26 +86,43 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
         label={t`Who takes over`}
         value={by}
         onChange={setBy}
-        choices={others.map((member) => ({ value: member, text: member }))}
+        choices={Array.from(members, (member) => ({ value: member, text: member }))}
       />
-      <div className={classes.times}>
-        <span aria-hidden>{t`Start`}</span>
-        <DateTimeField label={t`Start`} at={shownStart} zone={zone} onChange={setStart} error={errorOf(startsAt)} />
-        <span aria-hidden>{t`End`}</span>
-        <DateTimeField label={t`End`} at={endsAt} zone={zone} onChange={setEnd} error={errorOf(endsAt)} />
-      </div>
-      {by !== null && inReturn && (
-        <label className={classes.swap}>
-          <input type="checkbox" checked={isSwap} onChange={(event) => setIsSwap(event.currentTarget.checked)} />
-          <span>
-            {t`Swap: ${receiver} takes the next shift of ${by}`} <Period {...inReturn} />
-          </span>
-        </label>
+      {isTakenBack ? (
+        <EndedCovers shift={shift} />
+      ) : (
+        <>
+          <div className={classes.times}>
+            <span aria-hidden>{t`Start`}</span>
+            <DateTimeField label={t`Start`} at={shownStart} zone={zone} onChange={setStart} error={errorOf(startsAt)} />
+            <span aria-hidden>{t`End`}</span>
+            <DateTimeField label={t`End`} at={endsAt} zone={zone} onChange={setEnd} error={errorOf(endsAt)} />
+          </div>
+          {by !== null && returned && maySwap && (
+            <label className={classes.swap}>
+              <input
+                type="checkbox"
+                checked={back !== undefined}
+                onChange={(event) => setSwappedStart(event.currentTarget.checked ? returned.startsAt : undefined)}
+              />
+              <span>
+                {t`Swap: ${receiver} takes the next shift of ${by}`} <Period {...returned} />
+              </span>
+            </label>
+          )}
+          {by !== null && isTaken && others && (
+            <span className="quiet">{t`A swap is not possible: the next shift of ${by} would go to ${others}.`}</span>
+          )}
+          {cover && <SideEffects {...cover} />}
+          {back && <SideEffects {...back} />}
+          <TextField label={t`Note`} value={comment} onChange={setComment} />
+        </>
       )}
-      {by !== null && period && <SideEffects receiver={receiver} by={by} {...period} />}
-      {back && <SideEffects {...back} />}
-      <TextField label={t`Note`} value={comment} onChange={setComment} />
       <FieldError text={error === null ? undefined : failureText(error)} />
     </DialogForm>
   )
+}
+
+function isOnly(member: string | null, members: readonly string[] | undefined): boolean {
+  return members?.length === 1 && members[0] === member
 }

@@ -1,9 +1,9 @@
 // Reads the shifts and the overrides, and changes the overrides.
 
-import { useQuery } from '@tanstack/react-query'
+import { skipToken, useQuery } from '@tanstack/react-query'
 import type { WireOverride, WirePostableOverride, WireShift } from '../../../features/rotas/schema.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import type { RequestOptions } from '../../api/client.ts'
+import { ApiError, type RequestOptions } from '../../api/client.ts'
 import { useOperation } from '../../api/queries.ts'
 import type { QueryName } from '../../api/query-names.ts'
 import { useServices } from '../../services.tsx'
@@ -14,9 +14,37 @@ const overridesPath = 'api/tocsin/v1/overrides'
  * The shifts of all rotas in a period.
  * @param assumed lists them as if one member replaced another in this period
  */
-export function useShifts(from: Instant, to: Instant, assumed?: Readonly<Record<'replace' | 'by', string>>) {
+export function useShifts(from: Instant, to: Instant, assumed?: Assumption) {
+  return useRotaResource<readonly WireShift[]>(shiftsPath(from, to, assumed))
+}
+
+type Assumption = Readonly<Record<'replace' | 'by', string>>
+
+function shiftsPath(from: Instant, to: Instant, assumed: Assumption | undefined): string {
   const query = new URLSearchParams({ from: new Date(from).toISOString(), to: new Date(to).toISOString(), ...assumed })
-  return useRotaResource<readonly WireShift[]>(`api/tocsin/v1/shifts?${query}`)
+  return `api/tocsin/v1/shifts?${query}`
+}
+
+/** Replaces `receiver` by `by` for a period. */
+export type Cover = Pick<WireOverride, 'receiver' | 'by' | 'startsAt' | 'endsAt'>
+
+/**
+ * Asks the server who would be on call for what is left of a shift, if the cover were entered. That need not be `by`,
+ * who may be replaced too, or be ahead in the line of a `next_in` rota. Undefined while it is not known.
+ */
+export function useTakers(shift: WireShift | undefined, cover: Cover | undefined): readonly string[] | undefined {
+  const { clock } = useServices()
+  const from = Date.parse(cover?.startsAt ?? '')
+  const to = Date.parse(cover?.endsAt ?? '')
+  const { data } = useRotaResource<readonly WireShift[]>(
+    cover && shiftsPath(from, to, { replace: cover.receiver, by: cover.by }),
+  )
+  if (shift === undefined || data === undefined) return undefined
+  const start = Math.max(Date.parse(shift.startsAt), clock.now())
+  const during = data.filter(
+    ({ rota, startsAt, endsAt }) => rota === shift.rota && Date.parse(endsAt) > start && startsAt < shift.endsAt,
+  )
+  return [...new Set(during.map(({ receiver }) => receiver))]
 }
 
 /** The overrides that have not ended. */
@@ -41,15 +69,25 @@ export function useOverrideChanges() {
     })
   return {
     add: (body: WirePostableOverride) => change<WireOverride>(overridesPath, { method: 'POST', body }),
-    remove: (id: string) =>
-      change(`${overridesPath}?${new URLSearchParams({ id, author: settings.creator.value })}`, { method: 'DELETE' }),
+    /** Resolves with false if the override had ended already, for example because a colleague was quicker. */
+    async remove(id: string): Promise<boolean> {
+      const query = new URLSearchParams({ id, author: settings.creator.value })
+      try {
+        await change(`${overridesPath}?${query}`, { method: 'DELETE' })
+        return true
+      } catch (error) {
+        if (error instanceof ApiError && error.message.startsWith('there is no such override')) return false
+        throw error
+      }
+    },
   }
 }
 
-function useRotaResource<T>(path: string) {
+/** Reads nothing without a path. */
+function useRotaResource<T>(path: string | undefined) {
   const { client } = useServices()
   return useQuery({
     queryKey: ['rotas' satisfies QueryName, path],
-    queryFn: ({ signal }) => client.readLive<T>(path, signal),
+    queryFn: path === undefined ? skipToken : ({ signal }) => client.readLive<T>(path, signal),
   })
 }

@@ -304,5 +304,7 @@ test('a silence that is planned before the next step takes its time from the ope
 
   await router.post('/api/v2/alerts', [{ labels: { alertname: 'HostDown' }, endsAt: inMinutes(120) }])
   await tab.page.getByText('none while the alerts are silenced or inhibited').waitFor()
+  // A mail that is still under way at the end would make the mail server throw.
+  await expect.poll(() => smtp.mails).toHaveLength(2)
   expect([...tab.complaints, ...list.complaints]).toEqual([])
 })

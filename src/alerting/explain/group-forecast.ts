@@ -9,7 +9,7 @@ import type { FlushContext } from '../flush/flush-context.ts'
 import { type Flushes, Forecaster } from './forecast.ts'
 
 /** A forecast costs as much as a flush, does not yield to the event loop, and is asked for far more often. */
-const maxForecastAlerts = 1000
+export const maxForecastAlerts = 1000
 
 /** Returns when a group is flushed from now on. */
 export function flushesOf(group: Group, { clock, startAt, escalator, handovers }: FlushContext): Flushes {

@@ -6,6 +6,8 @@ import { historyFeature } from '../history/history-feature.ts'
 import { escalateNowRoute } from './escalate-now-route.ts'
 import { escalationRoutes } from './escalation-routes.ts'
 import { explainEscalation } from './explain-escalation.ts'
+import { pageToLaterMember } from './later-pages.ts'
+import { WireExplainedEscalation } from './schema.ts'
 
 export function escalationFeature(
   needs: Pick<
@@ -20,7 +22,16 @@ export function escalationFeature(
   })
   return {
     routes: [...escalationRoutes(needs, needs.installed.of(historyFeature).reader), escalateNowRoute(needs)],
-    explanation: { explain: (labels, at) => ({ sentences: explainEscalation(labels, at, needs) }) },
+    explanation: {
+      fields: WireExplainedEscalation.entries,
+      explain(labels, at) {
+        const sentences = explainEscalation(labels, at, needs)
+        const page = at > needs.clock.now() ? undefined : pageToLaterMember(labels, needs.coordinator.flushContext)
+        if (page === undefined) return { sentences }
+        const sentence = `After the acknowledgement ends, ${page.receiver} is notified at ${page.at}.`
+        return { fields: { afterAcknowledgement: page }, sentences: [...sentences, sentence] }
+      },
+    },
     metrics: [escalated],
     counts: { 'alerts escalated': ({ receiver, alerts }) => escalated.add(alerts, receiver) },
     logLines: {

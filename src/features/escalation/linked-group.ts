@@ -9,6 +9,7 @@ import type { Acknowledgement } from '../../model/acknowledgement.ts'
 import type { Alert } from '../../model/alert.ts'
 import { runbookNames, textNames } from '../../model/annotation-names.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import { pageAfterAcknowledgement, pageAtHandover } from './later-pages.ts'
 import { type LinkedAlerts, sortForCaller } from './linked-alerts.ts'
 import { maxListed, type WireLinkedGroup } from './schema.ts'
 
@@ -38,6 +39,7 @@ export function* describeLink(linked: LinkedAlerts, visit: Visit): Generator<voi
     notified: notified.flatMap(([receiver, at]) => (at === 0 ? [] : { receiver, at: isoTime(at) })),
     notifiedEarlier: notified.flatMap(([receiver, at]) => (at === 0 ? receiver : [])),
     ...next,
+    ...(yield* laterPages(linked, 'next' in next ? next.next.at : undefined, visit)),
   }
 }
 
@@ -84,6 +86,33 @@ function* nextStep({ firing, quiet }: LinkedAlerts, { coordinator, now }: Visit)
 }
 
 /**
+ * A forecast is too costly to make for each alert, so it is made for the one that is likely to be sent first.
+ * @param stepAt the time of the next step, if there is one
+ */
+function* laterPages({ firing, quiet }: LinkedAlerts, stepAt: string | undefined, { coordinator, now }: Visit) {
+  const audible = firing.filter(({ labels }) => !quiet.has(labels.fingerprint))
+  const alerts = audible.length > 0 ? audible : firing
+  let unanswered: Alert | undefined
+  let ending: { readonly alert: Alert; readonly at: Instant } | undefined
+  for (const alert of alerts) {
+    const { fingerprint } = alert.labels
+    if (!coordinator.acknowledgements.find(fingerprint)) unanswered ??= alert
+    const at = coordinator.acknowledgements.endOf(fingerprint, now)
+    if (at !== undefined && at < (ending?.at ?? Number.POSITIVE_INFINITY)) ending = { alert, at }
+    yield
+  }
+  const after = ending && pageAfterAcknowledgement(ending.alert.labels, coordinator.flushContext)
+  if (stepAt !== undefined) return { ...(after && after.at <= stepAt && { afterAcknowledgement: after }) }
+  yield
+  const subject = unanswered ?? alerts[0]
+  const handover = subject && pageAtHandover(subject.labels, coordinator.flushContext)
+  return {
+    ...(after && { afterAcknowledgement: after }),
+    ...(handover && (after === undefined || handover.at < after.at) && { handover }),
+  }
+}
+
+/**
  * Returns when each receiver last got one of the alerts: with the link, or on any of their current routes. 0 if the
  * time is not known.
  */
@@ -124,7 +153,10 @@ function wireAlert(
     annotations: annotations.only([...textNames, ...runbookNames]).toJSON(),
     summary: annotations.get('summary') || annotations.get('description'),
     startsAt: isoTime(startsAt.at),
-    ...(acknowledgement && { acknowledgedBy: acknowledgement.createdBy }),
+    ...(acknowledgement && {
+      acknowledgedBy: acknowledgement.createdBy,
+      acknowledgedAt: isoTime(acknowledgement.createdAt),
+    }),
     ...(acknowledgement?.comment && { note: acknowledgement.comment }),
     ...(acknowledgement?.endsAt !== undefined && { acknowledgedUntil: isoTime(acknowledgement.endsAt) }),
   }

@@ -17,6 +17,18 @@ const WireNextStep = w.component('NextStep', 'The escalation step for which an a
   at: w.optional(w.time, 'Absent while the alert is acknowledged or suppressed, and if its route goes off duty or a planned silence of it begins before.'),
 })
 
+const WireLaterPage = w.component('LaterPage', 'A message that is expected if the alerts stay as they are.', {
+  receiver: w.about(w.text, 'For a rota, the member who is on call at `at`.'),
+  at: w.time,
+})
+export type WireLaterPage = w.Json<typeof WireLaterPage>
+
+/** What escalations add to the explanation of an alert. */
+export const WireExplainedEscalation = w.object({
+  afterAcknowledgement: w.optional(WireLaterPage, 'The first message after the acknowledgement of the alert has ended. Present if a rota hands over before it.'),
+})
+export type WireExplainedEscalation = w.Json<typeof WireExplainedEscalation>
+
 const onRequest = w.about(w.list(w.text), 'The receivers that POST /api/tocsin/v1/escalations would page now, on all routes.')
 
 export const WireEscalation = w.component('Escalation', 'How far a firing alert has come in the steps of one route.', {
@@ -41,17 +53,26 @@ export const WireLinkedGroup = w.component('LinkedGroup', 'The alerts to which a
         startsAt: w.time,
         isSuppressed: w.optional(w.boolean, 'Present if it has been silenced or inhibited since the message.'),
         acknowledgedBy: w.optional(w.text),
+        acknowledgedAt: w.optional(w.time, 'The `createdAt` of its acknowledgement, for `X-Tocsin-Based-On`.'),
         note: w.optional(w.about(w.text, 'The comment of its acknowledgement.')),
         acknowledgedUntil: w.optional(w.time),
       }),
     ),
-    `The first ${maxListed} of \`firing\`. Those of \`unacknowledged\` come first.`,
+    `The first ${maxListed} of \`firing\`. Those of \`unacknowledged\` come first, and those of \`outOfBounds\` last.`,
   ),
   unacknowledged: w.about(w.list(w.text), 'The fingerprints of all of `firing` that are not acknowledged, and within the bounds of the caller.'),
   outOfBounds: w.about(w.number, 'How many of `firing` are outside the bounds of the caller.'),
   notified: w.about(w.list(w.object({ receiver: w.text, at: w.time })), 'The receivers that have accepted a message in which one of them fires, and when they last did.'),
   notifiedEarlier: w.about(w.list(w.text), 'Further such receivers, for which the time is no longer known, because their rate limit has held a later message.'),
   next: w.optional(WireNextStep, 'The earliest step that is due unless the alerts are acknowledged.'),
+  afterAcknowledgement: w.optional(
+    WireLaterPage,
+    'The first message after the earliest end of an acknowledgement. Absent if `next` is earlier, and for a group of over 1,000 alerts.',
+  ),
+  handover: w.optional(
+    WireLaterPage,
+    'The first message to a member who comes on call. Absent with `next`, if `afterAcknowledgement` is not later, and for a group of over 1,000 alerts.',
+  ),
   offDutyAt: w.optional(w.time, 'Present instead of `next` if the route goes off duty before its next step: when it does.'),
   silencedAt: w.optional(w.time, 'Present instead of `next` if a planned silence begins before the next step: when it does.'),
   stoppedBy: w.optional(

@@ -36,7 +36,10 @@ export type Statement = Subject & Claim & { readonly source: Source; readonly te
 export type Page = Subject & Extract<Claim, { kind: 'page' }>
 
 /** Returns the statements of `explain`, the countdowns of the groups, the badges and the links. */
-export async function askAboutFuture(server: Server, { alerts, now, later }: Situation): Promise<readonly Statement[]> {
+export async function askAboutFuture(
+  server: Server,
+  { alerts, now, later, refusing }: Situation,
+): Promise<readonly Statement[]> {
   const get = (path: string) => server.call('GET', `/api/tocsin/v1/${path}`)
   const statements: Statement[] = []
   const sayNext = (source: Source, subject: Subject, at: string | undefined) => {
@@ -67,10 +70,31 @@ export async function askAboutFuture(server: Server, { alerts, now, later }: Sit
   for (const group of ((await get('groups')) as WireGroups).groups) {
     sayNext('countdown', { alerts: group.alerts, step: undefined }, group.nextNotification)
     const link = LabelSet.fromRecord(group.labels).fingerprint + groupId(group.groupKey, group.receiver)
-    const { next }: WireLinkedGroup = await get(`escalations/group?id=${link}`)
+    const page: WireLinkedGroup = await get(`escalations/group?id=${link}`)
+    const { next } = page
+    // The page assumes that a failing receiver accepts its next attempt.
+    if (refusing === undefined) statements.push(...claimsAboutAcknowledgement(page))
     sayNext('link', { alerts: group.alerts, step: next?.receiver, receiver: next?.onCall ?? next?.receiver }, next?.at)
   }
   return statements
+}
+
+/** Says who gets the alert whose acknowledgement ends first, and that no one else on its route does before. */
+function claimsAboutAcknowledgement({ alerts, afterAcknowledgement }: WireLinkedGroup): readonly Statement[] {
+  const audible = alerts.filter(({ isSuppressed }) => !isSuppressed)
+  const [first] = (audible.length > 0 ? audible : alerts)
+    .flatMap(({ fingerprint, acknowledgedUntil: end }) => (end ? { fingerprint, end: Date.parse(end) } : []))
+    .sort((one, other) => one.end - other.end)
+  if (first === undefined || afterAcknowledgement === undefined) return []
+  const { receiver, at } = afterAcknowledgement
+  const text = `link: after the acknowledgement ends at ${iso(first.end)}, ${receiver} at ${at}.`
+  const claim = { kind: 'next', after: first.end - 1, at: Date.parse(at), source: 'link', text } as const
+  return [receiver, undefined].map((each) => ({
+    ...claim,
+    alerts: [first.fingerprint],
+    step: undefined,
+    receiver: each,
+  }))
 }
 
 function* claimsOf({ state, at, next }: WireOutcome, now: number, asked: number): Generator<Claim> {

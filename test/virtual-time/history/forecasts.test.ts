@@ -387,3 +387,60 @@ describe('an alert that does not fire yet', () => {
     expect((await server.explain('AlertB')).split('with the next flush. ')[1]).toBe(expected)
   })
 })
+
+describe('the link of an alert whose rota hands over every hour', () => {
+  const members = ['a', 'b', 'c'].map((name) => webhook(name))
+  const settings = (...names: string[]) => ({ receivers: [rota('duty', names), ...members, webhook('lead')] })
+  const toLead = [{ after: '45m', receiver: 'lead' }]
+  const acknowledge = (server: Awaited<ReturnType<typeof start>>, end?: string) =>
+    server.call('POST', '/api/tocsin/v1/acknowledgements', {
+      fingerprints: [fingerprintOf('AlertA')],
+      createdBy: 'ann',
+      ...(end && { endsAt: iso(end) }),
+    })
+  const sentAt = (receiver: string, time: string) =>
+    `${(Date.parse(iso(time)) - Date.parse(iso('12:00'))) / 1000} RECEIVER/${receiver} AlertA`
+
+  test.each([
+    ['after a handover', { escalate: toLead }, 'abc', '13:30', 'b', '13:30'],
+    ['after two handovers', { escalate: toLead }, 'abc', '14:30', 'c', '14:30'],
+    ['when its first member is back', { escalate: toLead }, 'ab', '14:30', 'a', '14:30'],
+    ['after a handover, without steps', { repeat_interval: '10m' }, 'abc', '13:32', 'b', '13:35'],
+    ['long before a reminder is due', {}, 'abc', '13:30', 'c', '14:00'],
+  ])('names who is paged if its acknowledgement ends %s', async (_, route, names, end, receiver, at) => {
+    const server = await start({ receiver: 'duty', ...route }, settings(...names))
+    await acknowledge(server, end)
+    expect(await server.link()).toMatchObject({
+      handover: { receiver: 'b', at: '13:00' },
+      afterAcknowledgement: { receiver, at },
+    })
+    expect(await server.explain()).toContain(`After the acknowledgement ends, ${receiver} is notified at ${at}.`)
+    await server.until(at)
+    expect([server.accepted[1], server.accepted.at(-1)]).toEqual([sentAt('b', '13:00'), sentAt(receiver, at)])
+  })
+
+  test('names the present member if its acknowledgement ends before the handover', async () => {
+    const server = await start({ receiver: 'duty', escalate: toLead }, settings('a', 'b'))
+    await acknowledge(server, '12:30')
+    const { handover, afterAcknowledgement } = await server.link()
+    expect([handover, afterAcknowledgement]).toEqual([undefined, { receiver: 'a', at: '12:30' }])
+    expect(await server.explain()).not.toContain('After the acknowledgement ends')
+  })
+
+  test('names no one if a reminder depends on what a member gets in an earlier shift', async () => {
+    const server = await start({ receiver: 'duty', repeat_interval: '1h' }, settings('a', 'b'))
+    await acknowledge(server, '15:30')
+    const { handover, afterAcknowledgement } = await server.link()
+    expect([handover, afterAcknowledgement]).toEqual([{ receiver: 'b', at: '13:00' }, undefined])
+  })
+
+  test('names the next member of a reached step, unless it is acknowledged', async () => {
+    const server = await start({ receiver: 'lead', escalate: [{ after: '5m', receiver: 'duty' }] }, settings('a', 'b'))
+    await server.until('12:10')
+    expect((await server.link()).handover).toEqual({ receiver: 'b', at: '13:00' })
+    await server.until('13:01')
+    expect(server.accepted.at(-1)).toBe(sentAt('b', '13:00'))
+    await acknowledge(server)
+    expect((await server.link()).handover).toBeUndefined()
+  })
+})

@@ -8,7 +8,6 @@ import { useMemo } from 'react'
 import type { WireLinkedGroup, WireResolvedAlert } from '../../../features/escalation/schema.ts'
 import { isHeartbeatName } from '../../../model/heartbeat-name.ts'
 import { minute } from '../../../model/time/instant.ts'
-import { failureText } from '../../api/failure-text.ts'
 import { useGroups } from '../../api/queries.ts'
 import type { QueryName } from '../../api/query-names.ts'
 import { FieldError } from '../../components/field/field-error.tsx'
@@ -47,7 +46,7 @@ export function AcknowledgePage() {
         <LinkedGroup group={data} hasResolved={resolved.length > 0} />
       )}
       {resolved.length > 0 && <ResolvedAlerts alerts={resolved} />}
-      <FieldError text={error === null ? undefined : failureText(error)} />
+      <FieldError text={error === null ? undefined : t`The alerts could not be loaded: ${error.message}`} />
       <OtherGroups own={data?.unacknowledged ?? []} />
     </div>
   )
@@ -98,7 +97,7 @@ function LinkedGroup({ group, hasResolved }: { readonly group: WireLinkedGroup; 
       {unacknowledged.length + outOfBounds === 0 && (
         <p className="quiet">{t`Alerts that join the group or fire again are still sent. To prevent this, silence them.`}</p>
       )}
-      <FiringAlerts alerts={alerts} />
+      <FiringAlerts {...group} />
       {firing > alerts.length && <p>{t`… and ${firing - alerts.length} more`}</p>}
       <DeliveryFacts {...group} />
       {unacknowledged.length + group.onRequest.length > 0 && <AcknowledgeForm {...group} />}

@@ -15,15 +15,15 @@ interface TimedReceiver {
 }
 
 /**
- * Failures and the next shift come from the explanation of the first alert, which is an unanswered one if there is any.
+ * Failures and routes that have yet to notify come from the explanation of the first alert, which is an unanswered one
+ * if there is any.
  */
 export function DeliveryFacts(group: WireLinkedGroup) {
-  const { alerts, notified, notifiedEarlier, next } = group
-  const { data, isPending } = useExplanation(alerts[0]?.fingerprint ?? '')
+  const { alerts, notified, notifiedEarlier, next, handover, afterAcknowledgement } = group
+  const { data, isPending, error } = useExplanation(alerts[0]?.fingerprint ?? '')
   const { outcomes = [] } = data ?? {}
-  // When an acknowledgement runs out, those who have been notified are paged again.
-  const awaited = alerts[0]?.acknowledgedUntil === undefined ? outcomes.filter(isNotNotifying) : outcomes
-  const coming = next?.at === undefined ? earliestNotification(awaited) : undefined
+  const awaited = next?.at === undefined ? earliestNotification(outcomes.filter(isNotNotifying)) : undefined
+  const coming = awaited && (!afterAcknowledgement || awaited.at < afterAcknowledgement.at) ? awaited : undefined
   return (
     <dl className={classes.facts}>
       <dt>{t`Notified`}</dt>
@@ -37,9 +37,43 @@ export function DeliveryFacts(group: WireLinkedGroup) {
         </dd>
       ))}
       <Failures outcomes={outcomes} />
-      <dt>{coming ? t`Up next` : t`Next step`}</dt>
-      <dd>{coming ? <ReceiverAt {...coming} /> : <NextStep {...group} isPending={isPending} />}</dd>
+      {handover && <Handover {...handover} />}
+      {(coming ?? afterAcknowledgement) && <dt>{t`Up next`}</dt>}
+      {coming && (
+        <dd>
+          <ReceiverAt {...coming} />
+        </dd>
+      )}
+      {afterAcknowledgement && (
+        <dd>
+          <Trans>
+            <ReceiverAt {...afterAcknowledgement} />, after the acknowledgement ends
+          </Trans>
+        </dd>
+      )}
+      {(next?.at !== undefined || !(coming ?? afterAcknowledgement)) && (
+        <>
+          <dt>{t`Next step`}</dt>
+          <dd>
+            <NextStep {...group} unknown={isPending ? '…' : error && t`not known`} />
+          </dd>
+        </>
+      )}
     </dl>
+  )
+}
+
+/** The time is that of the message, which a silence or a mute time may put after the handover. */
+function Handover({ receiver, at }: TimedReceiver) {
+  return (
+    <>
+      <dt>{t`Handover`}</dt>
+      <dd>
+        <Trans>
+          {receiver} is notified at <ShortTime at={at} />
+        </Trans>
+      </dd>
+    </>
   )
 }
 
@@ -58,16 +92,23 @@ function Failures({ outcomes }: { readonly outcomes: readonly WireOutcome[] }) {
   )
 }
 
-interface NextStepProps
-  extends Pick<WireLinkedGroup, 'next' | 'offDutyAt' | 'silencedAt' | 'stoppedBy' | 'unacknowledged'> {
-  /** Whether it is not known yet if another shift follows. */
-  readonly isPending: boolean
+interface NextStepProps extends WireLinkedGroup {
+  /** The text for as long as it is not known if another route follows. */
+  readonly unknown: string | null
 }
 
-function NextStep({ next, offDutyAt, silencedAt, stoppedBy, unacknowledged, isPending }: NextStepProps) {
+function NextStep({ next, offDutyAt, silencedAt, stoppedBy, alerts, unknown }: NextStepProps) {
   if (next?.at !== undefined) return <ReceiverAt receiver={rotaLabel(next.receiver, next.onCall)} at={next.at} />
-  if (isPending) return '…'
-  if (unacknowledged.length === 0) return t`none, because the alerts are acknowledged`
+  if (unknown !== null) return unknown
+  const [endsAt] = alerts.flatMap(({ acknowledgedUntil }) => acknowledgedUntil ?? []).sort()
+  if (endsAt !== undefined && (silencedAt ?? offDutyAt ?? stoppedBy) === undefined)
+    return (
+      <Trans>
+        none before the acknowledgement ends at <ShortTime at={endsAt} />
+      </Trans>
+    )
+  if (alerts.every(({ acknowledgedBy }) => acknowledgedBy !== undefined))
+    return t`none, because the alerts are acknowledged`
   if (silencedAt !== undefined)
     return (
       <Trans>

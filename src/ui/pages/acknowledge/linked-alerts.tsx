@@ -1,6 +1,6 @@
 // The alerts of a link to acknowledge. What they share stands once above them.
 
-import { t } from '@lingui/core/macro'
+import { plural, t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import type { WireLinkedGroup, WireResolvedAlert } from '../../../features/escalation/schema.ts'
 import { textNames } from '../../../model/annotation-names.ts'
@@ -17,15 +17,17 @@ import { type Label, labelOf, sortedLabels } from '../../filter/labels.ts'
 import { useMaySilence } from '../../identity/use-identity.ts'
 import { NewSilenceLink } from '../../silences/new-silence-link.tsx'
 import { useAcknowledge } from '../alerts/acknowledge/use-acknowledge.tsx'
-import { useAcknowledgements } from '../alerts/acknowledge/use-acknowledgements.ts'
+import { useAcknowledgementChanges, useAcknowledgements } from '../alerts/acknowledge/use-acknowledgements.ts'
 import classes from './acknowledge-page.module.css'
 
 /** Each alert with its description, its runbook and a link that silences it. */
-export function FiringAlerts({ alerts }: Pick<WireLinkedGroup, 'alerts'>) {
+export function FiringAlerts({ alerts, firing, outOfBounds }: WireLinkedGroup) {
   const comparison = compareAlerts(alerts)
   const { acknowledge, dialog } = useAcknowledge()
   const known = useAcknowledgements()
-  const maySilence = useMaySilence()
+  const { remove } = useAcknowledgementChanges()
+  const withinRole = useMaySilence() ? alerts.slice(0, firing - outOfBounds) : []
+  const byAcknowledgement = Map.groupBy(withinRole, acknowledgementKey)
   return (
     <>
       {dialog}
@@ -33,24 +35,22 @@ export function FiringAlerts({ alerts }: Pick<WireLinkedGroup, 'alerts'>) {
       {alerts.length > 1 && (
         <NewSilenceLink search={silenceSearch(alerts)}>{t`Silence ${alerts.length}`}</NewSilenceLink>
       )}
-      {alerts.map((alert) => {
+      {alerts.map((alert, index) => {
         const { annotations, acknowledgedBy: createdBy, acknowledgedUntil, note } = alert
         const texts = new Set(textNames.map((name) => labelOf(annotations, name))).difference(
           new Set(['', comparison.sharedText]),
         )
         // The dialog begins with the note and the end from this list, which is refreshed apart from the page.
-        const listed = known?.get(alert.fingerprint)
-        const isListed = listed?.comment === (note ?? '') && listed.endsAt === acknowledgedUntil
-        const change = (): void => {
-          const alike = alerts.filter(
-            (each) =>
-              each.acknowledgedBy === createdBy && each.acknowledgedUntil === acknowledgedUntil && each.note === note,
-          )
+        const isListed = known?.get(alert.fingerprint)?.createdAt === alert.acknowledgedAt
+        const alike = byAcknowledgement.get(acknowledgementKey(alert)) ?? []
+        const change = (): void =>
           acknowledge(
             alike.map(({ fingerprint }) => fingerprint),
             true,
           )
-        }
+        // The versions are those on the screen, so the server keeps what a colleague has acknowledged since.
+        const removeAlike = (): void =>
+          remove(alike.flatMap(({ acknowledgedAt: createdAt, ...each }) => (createdAt ? { ...each, createdAt } : [])))
         return (
           <article key={alert.fingerprint} className={classes.alert} data-severity={severityOf(alert.labels)}>
             <span className={classes.age}>
@@ -87,14 +87,29 @@ export function FiringAlerts({ alerts }: Pick<WireLinkedGroup, 'alerts'>) {
                 </strong>
               </p>
             )}
-            {createdBy !== undefined && maySilence && (
-              <Button onClick={change} disabled={!isListed}>{t`Change acknowledgement`}</Button>
+            {createdBy !== undefined && index < withinRole.length && (
+              <div className={classes.changes}>
+                <Button onClick={change} disabled={!isListed}>{t`Change acknowledgement`}</Button>
+                <Button onClick={removeAlike}>
+                  {alike.length === 1
+                    ? t`Remove acknowledgement`
+                    : plural(alike.length, {
+                        one: 'Remove acknowledgement of # alert',
+                        other: 'Remove acknowledgement of # alerts',
+                      })}
+                </Button>
+              </div>
             )}
           </article>
         )
       })}
     </>
   )
+}
+
+/** The buttons of an acknowledgement act on all alerts that show the same one. */
+function acknowledgementKey({ acknowledgedBy, acknowledgedUntil, note }: WireLinkedGroup['alerts'][number]): string {
+  return JSON.stringify([acknowledgedBy, acknowledgedUntil, note])
 }
 
 /** Each alert with the time of its end. */

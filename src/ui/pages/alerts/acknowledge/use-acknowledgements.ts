@@ -36,11 +36,13 @@ export interface SeenAcknowledgements {
   readonly skipped?: readonly WireAcknowledgement[]
 }
 
+type AcknowledgementVersion = Pick<WireAcknowledgement, 'fingerprint' | 'labels' | 'createdAt'>
+
 interface AcknowledgementChanges {
   /** Rejects with an ApiError. */
   save(change: WirePostableAcknowledgement & SeenAcknowledgements): Promise<void>
   /** Reports its own failure. */
-  remove(acknowledgements: readonly WireAcknowledgement[]): void
+  remove(acknowledgements: readonly AcknowledgementVersion[]): void
 }
 
 /** The version of an alert without an acknowledgement. Every acknowledgement is newer. */
@@ -51,7 +53,7 @@ type Send = (batch: readonly string[], basedOn: string) => Promise<readonly Wire
 /** Returns functions that make a change, and confirm it with a toast. */
 export function useAcknowledgementChanges(): AcknowledgementChanges {
   const { client, queries, toasts } = useServices()
-  const inBatches = async (fingerprints: readonly string[], seen: readonly WireAcknowledgement[], send: Send) => {
+  const inBatches = async (fingerprints: readonly string[], seen: readonly AcknowledgementVersion[], send: Send) => {
     // The user has seen them all at one moment, so any later change is newer than the newest of them.
     const basedOn =
       seen
@@ -71,7 +73,11 @@ export function useAcknowledgementChanges(): AcknowledgementChanges {
   const remove: AcknowledgementChanges['remove'] = (seen) => {
     const query = (batch: readonly string[]) => new URLSearchParams(batch.map((each) => ['fingerprint', each]))
     const send: Send = (batch, basedOn) => client.request(`${path}?${query(batch)}`, { method: 'DELETE', basedOn })
-    inBatches([...byFingerprint(seen).keys()], seen, send).then(
+    inBatches(
+      seen.map(({ fingerprint }) => fingerprint),
+      seen,
+      send,
+    ).then(
       (kept) => {
         const remaining = byFingerprint(kept)
         const removed = seen.filter(({ fingerprint }) => !remaining.has(fingerprint))

@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
+import type { WireExplainedEscalation } from '../../../../features/escalation/schema.ts'
 import { briefGapSentence } from '../../../../features/explain/outcome-text.ts'
 import type { WireExplanation, WireOutcome } from '../../../../features/explain/schema.ts'
 import { historyText } from '../../../../features/history/history-text.ts'
@@ -25,6 +26,7 @@ export function AlertExplanation({ fingerprint }: { readonly fingerprint: string
     <section className={classes.explanation} aria-label={t`Notifications`}>
       {error !== null && <p>{t`This alert's notifications could not be loaded: ${error.message}`}</p>}
       {data && assumes === undefined && outcomes.length > 0 && <OutcomeTable explanation={data} />}
+      {data && <AfterAcknowledgement {...(data as WireExplainedEscalation)} />}
       {gaps.map((gap) => (
         <p key={gap.to}>
           <TextWithTimes text={briefGapSentence(gap)} />
@@ -38,6 +40,18 @@ export function AlertExplanation({ fingerprint }: { readonly fingerprint: string
         </p>
       )}
     </section>
+  )
+}
+
+function AfterAcknowledgement({ afterAcknowledgement }: WireExplainedEscalation) {
+  if (afterAcknowledgement === undefined) return null
+  const { receiver, at } = afterAcknowledgement
+  return (
+    <p>
+      <Trans>
+        After the acknowledgement ends, {receiver} is notified at <ShortTime at={at} />.
+      </Trans>
+    </p>
   )
 }
 

@@ -1,8 +1,9 @@
 // Who gets an alert at the next handover, and after its acknowledgement has ended. The rows of an explanation cannot
 // say that, because they are about the members who are on call now.
 
+import type { Recipient } from '../../alerting/delivery/retries/delivery-loops.ts'
 import { type Group, snapshotOf } from '../../alerting/dispatch/group.ts'
-import { type Forecast, Forecaster } from '../../alerting/explain/forecast.ts'
+import { Forecaster } from '../../alerting/explain/forecast.ts'
 import { forecastSteps } from '../../alerting/explain/forecast-steps.ts'
 import { flushesOf, maxForecastAlerts } from '../../alerting/explain/group-forecast.ts'
 import type { FlushContext } from '../../alerting/flush/flush-context.ts'
@@ -63,7 +64,6 @@ function groupsOf(labels: LabelSet, { generation }: FlushContext): readonly Grou
 function firstPageFrom(from: Instant, group: Group, labels: LabelSet, context: FlushContext): Page | undefined {
   const { clock, deliveries, retiredPaths, rotas } = context
   const snapshot = snapshotOf(group, clock.now())
-  const isLater = ({ at }: Forecast): boolean => at >= from
   for (let start = from, count = 0; Number.isFinite(start) && count < maxShifts; count++) {
     const duty = rotas.dutyAt(snapshot.receiver, start)
     // With steps, the end of an acknowledgement pages whatever the member has got before.
@@ -71,13 +71,30 @@ function firstPageFrom(from: Instant, group: Group, labels: LabelSet, context: F
     const forMember = duty ? retiredPaths.asSentToMember(snapshot, group, start) : snapshot
     const forecaster = new Forecaster(forMember, { ...flushesOf(group, context), duty }, context)
     const [own] = deliveries.rotaDelivery.destinationsOf({ ...snapshot, now: start }, group)
-    const times = (own?.targets ?? [])
-      // Only `next` knows the digest of an alert that is held now.
-      .flatMap((target) => [forecaster.next(target, labels), forecaster.flushes(target, labels).find(isLater)])
-      .flatMap((each) => (each && isLater(each) ? each.at : []))
+    const times = own?.targets.map((target) => firstMessageFrom(from, forecaster, target, labels)) ?? []
+    if (!times.every((time) => time !== undefined)) return undefined
     start = duty?.endsAt ?? Number.POSITIVE_INFINITY
     const at = Math.min(...times)
     if (at < start) return { receiver: duty?.receiver ?? snapshot.receiver, at }
+  }
+  return undefined
+}
+
+/** Returns infinity if no message comes, and undefined if the forecast has given up. */
+function firstMessageFrom(
+  from: Instant,
+  forecaster: Forecaster,
+  target: Recipient,
+  labels: LabelSet,
+): Instant | undefined {
+  // Only `next` knows the digest of an alert that is held now.
+  const next = forecaster.next(target, labels)
+  if (next !== undefined && next.at >= from) return next.at
+  const messages = forecaster.flushes(target, labels)
+  while (!forecaster.isExhausted) {
+    const { done, value } = messages.next()
+    if (done) return value === 'cut' ? undefined : Number.POSITIVE_INFINITY
+    if (value.at >= from) return value.at
   }
   return undefined
 }

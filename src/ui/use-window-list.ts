@@ -26,7 +26,7 @@ export function useWindowList(
     ...options,
     overscan: useOverscan(options.overscan),
     scrollMargin: listTop,
-    scrollPaddingStart: headerHeight,
+    scrollPaddingStart: headerHeight + (options.scrollPaddingStart ?? 0),
   })
   return {
     list,

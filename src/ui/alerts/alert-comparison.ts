@@ -14,6 +14,9 @@ const maxValueShare = 3 / 4
 /** A tag with a longer value comes after the others. */
 const maxValueInTag = 30
 
+/** A chosen column shows a value whole up to this length, and wraps it if necessary. */
+export const maxCellLength = 120
+
 /** No line has room for more labels. */
 const maxOthers = 40
 
@@ -94,22 +97,27 @@ export function compareAlerts(alerts: readonly ComparedAlert[], options: Compari
   const shortenerOf = cached((name: string) =>
     shortenValues(
       alerts.map(({ labels }) => labelOf(labels, name)),
-      maxValueLength,
+      columns.length > 0 ? maxCellLength : maxValueLength,
     ),
   )
   const shortOf = (name: string, value: string): string =>
     value.length > maxValueLength ? shortenerOf(name)(value) : value
+  const cellNames = [...new Set(columns)].filter((name) => name !== 'alertname')
+  const toCell = (name: string, value: string): LineLabel => {
+    const short = value.length > maxCellLength ? withoutMiddle(shortOf(name, value)) : value
+    return { name, value, short, isNameOptional: true }
+  }
 
   const labelsOf = ({ labels }: ComparedAlert): readonly LineLabel[] => {
+    // An absent label leaves its column empty.
+    if (columns.length > 0) return cellNames.map((name) => toCell(name, labelOf(labels, name)))
     const kind = labelOf(labels, 'alertname')
     const { names, places, partial } = kindOf(kind)
     const toLabel = (name: string): LineLabel => {
       const value = labelOf(labels, name)
-      const isNameOptional = columns.length > 0 || (isIdentifying(name) && !partial.includes(name))
+      const isNameOptional = isIdentifying(name) && !partial.includes(name)
       return { name, value, short: shortOf(name, value), isNameOptional }
     }
-    // An absent label leaves its column empty.
-    if (columns.length > 0) return columns.filter((name) => name !== 'alertname').map(toLabel)
     const own = [...names, ...places.filter((name) => !common.includes(name))].filter(
       (name) => !elsewhere.includes(name) && labelOf(labels, name) !== '',
     )
@@ -161,6 +169,12 @@ export function compareAlerts(alerts: readonly ComparedAlert[], options: Compari
       return columns.length > 0 ? columns : [...names, ...places]
     },
   }
+}
+
+/** Keeps an endless value, of which its neighbours share nothing, from filling the screen. */
+export function withoutMiddle(value: string): string {
+  const half = maxCellLength / 2
+  return value.length > 2 * maxCellLength ? `${value.slice(0, half)}…${value.slice(-half)}`.toWellFormed() : value
 }
 
 /** Compares alerts with the same name. */

@@ -8,7 +8,7 @@ import classes from './line-labels.module.css'
 interface LineLabelsProps {
   readonly labels: readonly LineLabel[]
   readonly styles?: LabelStyles
-  /** Whether the values of all lines are below each other. */
+  /** Whether each label is a cell of the parent's grid. */
   readonly hasColumns?: boolean
 }
 
@@ -20,7 +20,7 @@ export function LineLabels({ labels, styles = {}, hasColumns = false }: LineLabe
       {labels.map(({ name, operator = '=', value, short, note, isNameOptional }) => (
         <span key={name + value} title={`${name}${operator}"${value}"`} data-color={labelColor(styles, name, value)}>
           {!isNameOptional && <span className="quiet">{name + operator}</span>}
-          {withBreaks(short)}
+          {hasColumns && value === '' ? <span className="quiet">–</span> : withBreaks(short)}
           {note && <span className="quiet"> {note}</span>}
         </span>
       ))}

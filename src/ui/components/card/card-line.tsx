@@ -1,4 +1,4 @@
-// One line of a card in the list of alerts or of silences. All lines have the same columns.
+// One line of a card in the list of alerts or of silences. By default, all lines have the same columns.
 
 import type { ReactNode } from 'react'
 import classes from './card.module.css'
@@ -11,15 +11,17 @@ interface CardLineProps {
   readonly text: ReactNode
   readonly state: ReactNode
   readonly actions?: ReactNode
+  /** For a line with other columns. */
+  readonly className?: string | undefined
   /** Called for a click beside the controls of the line. The keyboard needs a button in `children` for the same. */
   readonly onClick: () => void
 }
 
-export function CardLine({ selection, children, text, state, actions, onClick }: CardLineProps) {
+export function CardLine({ selection, children, text, state, actions, className = '', onClick }: CardLineProps) {
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the line is only a larger target for the pointer
     // biome-ignore lint/a11y/noStaticElementInteractions: as above
-    <div className={classes.line} onClick={({ target }) => isBesideControls(target) && onClick()}>
+    <div className={`${classes.line} ${className}`} onClick={({ target }) => isBesideControls(target) && onClick()}>
       {selection ? (
         <label className={classes.checkbox}>
           <input
@@ -36,7 +38,9 @@ export function CardLine({ selection, children, text, state, actions, onClick }:
       <span className={classes.text} data-column="text">
         {text}
       </span>
-      <span className={classes.state}>{state}</span>
+      <span className={classes.state} data-column="state">
+        {state}
+      </span>
       <span className={classes.actions}>{actions}</span>
     </div>
   )

@@ -1,15 +1,18 @@
 // A button that opens a menu. The menu contains actions, or choices with a check mark beside the selected ones.
 
-import type { ReactNode } from 'react'
+import { type PropsWithChildren, type ReactNode, useEffect } from 'react'
 import {
   MenuItem as AriaMenuItem,
   type MenuItemProps as AriaMenuItemProps,
   MenuSection as AriaMenuSection,
   type MenuSectionProps as AriaMenuSectionProps,
+  Autocomplete,
   Button,
   Header,
+  Input,
   Menu,
   MenuTrigger,
+  SearchField,
   SubmenuTrigger,
 } from 'react-aria-components'
 import { useMediaQuery } from '../../use-media-query.ts'
@@ -42,21 +45,24 @@ export function MenuButton({ label, button, variant = 'text', children }: MenuBu
   )
 }
 
-/**
- * An item that opens another menu.
- * @param props.value what is chosen there
- */
-export function Submenu({
-  label,
-  value,
-  children,
-}: {
+interface SubmenuProps {
   readonly label: string
+  /** What is chosen there. */
   readonly value?: string
+  /** A field above the items. The caller filters them by its text, which is cleared when the menu closes. */
+  readonly search?: { readonly label: string; readonly text: string; readonly onChange: (text: string) => void }
   readonly children: ReactNode
-}) {
+}
+
+/** An item that opens another menu. */
+export function Submenu({ label, value, search, children }: SubmenuProps) {
   // A phone has no room beside a menu.
   const isNarrow = useMediaQuery('(max-width: 720px)')
+  const menu = (
+    <Menu aria-label={label} className={classes.menu ?? ''}>
+      {children}
+    </Menu>
+  )
   return (
     <SubmenuTrigger>
       <AriaMenuItem className={classes.item ?? ''} textValue={label}>
@@ -64,11 +70,23 @@ export function Submenu({
         <span aria-hidden="true">›</span>
       </AriaMenuItem>
       <Popover placement={isNarrow ? 'bottom end' : 'end top'}>
-        <Menu aria-label={label} className={classes.menu ?? ''}>
-          {children}
-        </Menu>
+        {search === undefined ? menu : <Searchable {...search}>{menu}</Searchable>}
       </Popover>
     </SubmenuTrigger>
+  )
+}
+
+function Searchable({ label, text, onChange, children }: NonNullable<SubmenuProps['search']> & PropsWithChildren) {
+  // The keyboard of a phone would cover the items.
+  const isTouch = useMediaQuery('(pointer: coarse)')
+  useEffect(() => () => onChange(''), [onChange])
+  return (
+    <Autocomplete inputValue={text} onInputChange={onChange}>
+      <SearchField autoFocus={!isTouch} aria-label={label} className={classes.search ?? ''}>
+        <Input placeholder={label} />
+      </SearchField>
+      {children}
+    </Autocomplete>
   )
 }
 

@@ -7,6 +7,7 @@ import type { WireAlert } from '../../../../api/v2/schema.ts'
 import type { WireAcknowledgement } from '../../../../features/acknowledgements/schema.ts'
 import type { WireEscalation } from '../../../../features/escalation/schema.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
+import { withoutMiddle } from '../../../alerts/alert-comparison.ts'
 import { LineLabels, TextAndTags } from '../../../alerts/line-labels.tsx'
 import { severityText } from '../../../alerts/severity.ts'
 import { useSilences } from '../../../api/queries.ts'
@@ -28,7 +29,9 @@ import type { DisplayGroup } from '../view-model/grouping.ts'
 import type { StableEntry } from '../view-model/stable-order.ts'
 import { newFor } from '../view-model/use-stable-order.ts'
 import classes from './alert-line.module.css'
+import columnClasses from './columns.module.css'
 import type { LineLayout } from './line-layout.ts'
+import type { ColumnFit } from './use-columns.ts'
 import type { GroupFacts } from './use-group-facts.ts'
 
 export interface AlertLineActions {
@@ -52,6 +55,10 @@ interface AlertLineProps {
   /** The line takes the focus when this property becomes true. */
   readonly isFocused: boolean
   readonly layout: LineLayout
+  /** Undefined without chosen columns. */
+  readonly fit: ColumnFit | undefined
+  /** Whether the first column has the names of the alerts. */
+  readonly hasNameColumn: boolean
   /** When the alert was added to the list. Undefined if it was in the list from the beginning. */
   readonly addedAt: Instant | undefined
   readonly acknowledgement: WireAcknowledgement | undefined
@@ -73,13 +80,24 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
   }, [isFocused])
 
   const isLone = facts.lone !== undefined
+  const { fit, hasNameColumn } = props
+  const hasCells = fit === 'wide' || fit === 'tight'
   const { object, tags } = facts.comparison.rowOf(alert)
-  const name = facts.comparison.nameOf(alert)
+  // Without headings, each value needs the name of its label.
+  const shown =
+    fit === 'narrow' ? object.flatMap((each) => (each.value === '' ? [] : { ...each, isNameOptional: false })) : object
+  const hasName = hasCells ? hasNameColumn : facts.comparison.nameOf(alert) !== ''
+  const name = labelOf(labels, 'alertname')
   const text = facts.texts.textOf(alert)
-  const { styles, columns } = layout
+  const { styles } = layout
   const toggleOpen = (): void => actions.toggleOpen(fingerprint)
-  const title = [labelOf(labels, 'alertname'), ...object.map(({ value }) => value)].join(' ')
+  const title = [name, ...object.map(({ value }) => value)].join(' ')
   const toggle = (isRange: boolean): void => actions.toggleSelected(fingerprint, isRange)
+  const pill = !isLone && severity !== group.worst && severityText(labels) !== '' && (
+    <span className={card.pill} data-severity={severity}>
+      {severityText(labels)}
+    </span>
+  )
   const state = (
     <>
       {addedAt !== undefined && <NewBadge addedAt={addedAt} />}
@@ -115,7 +133,13 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
     >
       <CardLine
         selection={!isLone && { label: t`Select ${title}`, isSelected, toggle }}
-        text={<TextAndTags text={text} labels={tags} needed={facts.comparison.namingOf(alert)} styles={styles} />}
+        className={fit && columnClasses.line}
+        text={
+          <>
+            {hasCells && pill}
+            <TextAndTags text={text} labels={tags} needed={facts.comparison.namingOf(alert)} styles={styles} />
+          </>
+        }
         state={state}
         actions={!isLone && <SilenceLink alert={alert} />}
         onClick={toggleOpen}
@@ -123,23 +147,19 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
         <button
           ref={opener}
           type="button"
-          className={`${card.name} ${card.opener}`}
+          className={`${fit ? columnClasses.cells : card.name} ${card.opener}`}
           aria-expanded={isOpen}
           onClick={toggleOpen}
           onFocus={() => actions.onFocus(rowKey)}
         >
-          {name === '' ? (
-            <span className="visually-hidden">{labelOf(labels, 'alertname')} </span>
+          {hasName ? (
+            <strong>{withBreaks(fit ? withoutMiddle(name) : name)}</strong>
           ) : (
-            <strong>{withBreaks(name)}</strong>
+            <span className="visually-hidden">{name} </span>
           )}
-          {name === '' && object.length === 0 && <span className="quiet">{t`Details`}</span>}
-          <LineLabels labels={object} styles={styles} hasColumns={columns.length > 0} />
-          {!isLone && severity !== group.worst && severityText(labels) !== '' && (
-            <span className={card.pill} data-severity={severity}>
-              {severityText(labels)}
-            </span>
-          )}
+          {!hasName && shown.length === 0 && <span className="quiet">{t`Details`}</span>}
+          <LineLabels labels={shown} styles={styles} hasColumns={hasCells} />
+          {!hasCells && pill}
         </button>
       </CardLine>
       <Suspense>

@@ -14,8 +14,11 @@ import type { Row } from '../view-model/rows.ts'
 import type { AdditionTimes } from '../view-model/use-stable-order.ts'
 import { AlertLine, type AlertLineActions } from './alert-line.tsx'
 import classes from './alert-list.module.css'
+import { ColumnHeadings, headingsHeight } from './column-headings.tsx'
+import columnClasses from './columns.module.css'
 import { type GroupActions, GroupHeader } from './group-header.tsx'
 import type { LineLayout } from './line-layout.ts'
+import { useColumns } from './use-columns.ts'
 import { useGroupFacts } from './use-group-facts.ts'
 import { useRowCursor } from './use-row-cursor.ts'
 
@@ -39,8 +42,11 @@ export function AlertList(props: AlertListProps) {
   const { rows, view, open, selected, addedAt, layout, actions, onExpandGroup, onSilence } = props
 
   const isNarrow = useMediaQuery('(max-width: 900px)')
+  const { columns, fit, style } = useColumns(rows, layout.columns)
+  const hasHeadings = fit === 'wide' || fit === 'tight'
   // In pixels, until a row has been measured.
-  const estimateSize = (index: number): number => (rows[index]?.kind === 'group' ? 38 : 28) + (isNarrow ? 20 : 0)
+  const estimateSize = (index: number): number =>
+    (rows[index]?.kind === 'group' ? 38 : 28) + (isNarrow || fit === 'tight' ? 20 : 0)
   const { virtualizer, listProps, rowProps } = useWindowList({
     count: rows.length,
     estimateSize,
@@ -54,6 +60,7 @@ export function AlertList(props: AlertListProps) {
     overscan: 5,
     // Without a size, the first rendering would have no rows.
     initialRect: { width: window.innerWidth, height: window.innerHeight },
+    scrollPaddingStart: hasHeadings ? headingsHeight : 0,
     scrollPaddingEnd: 64,
   })
 
@@ -83,52 +90,57 @@ export function AlertList(props: AlertListProps) {
   const lineHeight = { '--line-height': layout.isCompact ? '24px' : undefined } as CSSProperties
   const stableActions = useStableActions({ ...actions, onFocus: cursor.onFocus })
   return (
-    <div {...listProps} className={classes.list} style={{ ...listProps.style, ...lineHeight }}>
-      {virtualizer.getVirtualItems().map(({ index, key, start }) => {
-        const row = rows[index]
-        if (row === undefined) return null
-        return (
-          <div key={key} {...rowProps({ index, start })} className={classes.row}>
-            {row.kind === 'group' && (
-              <GroupHeader
-                group={row.group.group}
-                facts={factsOf(row.group)}
-                view={view}
-                styles={layout.styles}
-                mayAcknowledge={mayAcknowledge}
-                selected={selected}
-                acknowledgement={acknowledgements?.get(factsOf(row.group).lone?.entry.alert.fingerprint ?? '')}
-                actions={stableActions}
-              />
-            )}
-            {row.kind === 'alert' && (
-              <AlertLine
-                rowKey={row.key}
-                line={row.line}
-                group={row.group.group}
-                facts={factsOf(row.group)}
-                isOpen={open.has(row.line.entry.alert.fingerprint)}
-                isSelected={selected.has(row.line.entry.alert.fingerprint)}
-                isFocused={cursor.target === row.key}
-                layout={layout}
-                addedAt={addedAt.get(row.line.entry.alert.fingerprint)}
-                acknowledgement={acknowledgements?.get(row.line.entry.alert.fingerprint)}
-                escalation={escalations?.get(row.line.entry.alert.fingerprint)}
-                isLast={rows[index + 1]?.group !== row.group}
-                actions={stableActions}
-              />
-            )}
-            {row.kind === 'more' && (
-              <div className={`${card.part} ${classes.more}`} data-severity={row.group.group.worst} data-last>
-                <button
-                  type="button"
-                  onClick={() => onExpandGroup(row.group.group.id)}
-                >{t`Show ${row.hidden} more`}</button>
-              </div>
-            )}
-          </div>
-        )
-      })}
+    <div className={columnClasses.table} data-fit={fit} style={style}>
+      {hasHeadings && <ColumnHeadings columns={columns} />}
+      <div {...listProps} className={classes.list} style={{ ...listProps.style, ...lineHeight }}>
+        {virtualizer.getVirtualItems().map(({ index, key, start }) => {
+          const row = rows[index]
+          if (row === undefined) return null
+          return (
+            <div key={key} {...rowProps({ index, start })} className={classes.row}>
+              {row.kind === 'group' && (
+                <GroupHeader
+                  group={row.group.group}
+                  facts={factsOf(row.group)}
+                  view={view}
+                  styles={layout.styles}
+                  mayAcknowledge={mayAcknowledge}
+                  selected={selected}
+                  acknowledgement={acknowledgements?.get(factsOf(row.group).lone?.entry.alert.fingerprint ?? '')}
+                  actions={stableActions}
+                />
+              )}
+              {row.kind === 'alert' && (
+                <AlertLine
+                  rowKey={row.key}
+                  line={row.line}
+                  group={row.group.group}
+                  facts={factsOf(row.group)}
+                  isOpen={open.has(row.line.entry.alert.fingerprint)}
+                  isSelected={selected.has(row.line.entry.alert.fingerprint)}
+                  isFocused={cursor.target === row.key}
+                  layout={layout}
+                  fit={fit}
+                  hasNameColumn={columns[0]?.name === 'alertname'}
+                  addedAt={addedAt.get(row.line.entry.alert.fingerprint)}
+                  acknowledgement={acknowledgements?.get(row.line.entry.alert.fingerprint)}
+                  escalation={escalations?.get(row.line.entry.alert.fingerprint)}
+                  isLast={rows[index + 1]?.group !== row.group}
+                  actions={stableActions}
+                />
+              )}
+              {row.kind === 'more' && (
+                <div className={`${card.part} ${classes.more}`} data-severity={row.group.group.worst} data-last>
+                  <button
+                    type="button"
+                    onClick={() => onExpandGroup(row.group.group.id)}
+                  >{t`Show ${row.hidden} more`}</button>
+                </div>
+              )}
+            </div>
+          )
+        })}
+      </div>
     </div>
   )
 }

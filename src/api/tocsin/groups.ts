@@ -169,7 +169,13 @@ function* furtherReceiversOf(
 
 /** The first fields of a WireGroups object, with or without a window. */
 function commonHead(deps: ApiDeps, { now, cursor }: { readonly now: Instant; readonly cursor: string }): object {
-  return withDeprecatedFields('Groups', { now: isoTime(now), cursor, activeSilences: deps.silences.count('active') })
+  const pendingSilences = deps.silences.count('pending')
+  return withDeprecatedFields('Groups', {
+    now: isoTime(now),
+    cursor,
+    activeSilences: deps.silences.count('active'),
+    ...(pendingSilences > 0 && { pendingSilences }),
+  })
 }
 
 /** Returns when the last alert in the store ends or has ended. Undefined if the store has deleted all alerts. */

@@ -99,6 +99,7 @@ export const WireGroups = w.component(
     now: w.about(w.time, "The server's time."),
     cursor: w.about(w.text, 'A point in the live stream. `live?after=<cursor>` sends every change since this response.'),
     activeSilences: w.number,
+    pendingSilences: w.optional(w.number, 'Absent if there are none.'),
     groups: w.list(WireGroup),
     lastEnded: w.optional(w.text, 'When the last alert ended. Present only when `groups` is empty and the server has not yet deleted all resolved alerts.'),
     alerts: w.about(w.list(WireAlert), 'All alerts of the groups, in the format of /api/v2/alerts. Each alert appears once. The order has no meaning.'),

@@ -14,14 +14,19 @@ export interface LabelCount {
 /** The label names and values of a list of label sets. The values of a label are counted when they are first needed. */
 export class LabelVocabulary {
   readonly #readSets: () => readonly Labels[]
+  readonly #isCounted: (labels: Labels) => boolean
   readonly #counts = new Map<string, ReadonlyMap<string, number>>()
   readonly #values = new Map<string, readonly LabelCount[]>()
   readonly #distinct = new Map<string, number>()
   #sets: readonly Labels[] | undefined
   #names: readonly LabelCount[] | undefined
 
-  /** @param readSets called when the vocabulary is used for the first time */
-  constructor(readSets: () => readonly Labels[]) {
+  /**
+   * @param readSets called when the vocabulary is used for the first time
+   * @param isCounted false for a label set whose names and values are known, but add nothing to the counts
+   */
+  constructor(readSets: () => readonly Labels[], isCounted: (labels: Labels) => boolean = () => true) {
+    this.#isCounted = isCounted
     this.#readSets = readSets
   }
 
@@ -63,7 +68,8 @@ export class LabelVocabulary {
     if (this.#names === undefined) {
       const counts = new Map<string, number>()
       for (const labels of this.#labelSets) {
-        for (const name of Object.keys(labels)) counts.set(name, (counts.get(name) ?? 0) + 1)
+        const weight = Number(this.#isCounted(labels))
+        for (const name of Object.keys(labels)) counts.set(name, (counts.get(name) ?? 0) + weight)
       }
       this.#names = sortByCount(counts)
     }
@@ -90,7 +96,7 @@ export class LabelVocabulary {
     for (const labels of this.#labelSets) {
       if (!Object.hasOwn(labels, name)) continue
       const value = labels[name] as string // hasOwn has ensured that the label exists
-      counts.set(value, (counts.get(value) ?? 0) + 1)
+      counts.set(value, (counts.get(value) ?? 0) + Number(this.#isCounted(labels)))
     }
     this.#counts.set(name, counts)
     return counts

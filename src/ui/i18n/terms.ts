@@ -26,3 +26,8 @@ export function alertCountText(count: number): string {
 export function moreText(count: number): string {
   return t`and ${count} more`
 }
+
+/** Returns the text of a button that shows `count` of the `hidden` items of a list. */
+export function showMoreText(count: number, hidden: number): string {
+  return count < hidden ? t`Show ${count} of ${hidden} more` : t`Show ${hidden} more`
+}

@@ -178,10 +178,11 @@ async function scan(
     if (!isSilenced && !isInhibited) counts.active++
     const suppression = muted | (isSilenced ? stateBits.silenced : 0) | (isInhibited ? stateBits.inhibited : 0)
     const states = suppression === 0 ? stateBits.active : suppression
-    const isAnswered = suppression !== 0 || isAcknowledged(labels.fingerprint)
+    const isTaken = isAcknowledged(labels.fingerprint)
+    const isAnswered = suppression !== 0 || isTaken
     classification.urgency = urgencyOf(rank, isAnswered)
-    if (counter.add(labels, states, levelOf(rank), isAnswered)) regrouping.add(classification)
-    if ((states & listedBits) !== 0) section.add(classification)
+    if (counter.add(labels, states, levelOf(rank), isAnswered)) regrouping.add(classification, isTaken)
+    if ((states & listedBits) !== 0) section.add(classification, isTaken)
   }
   return section.alerts.length === 0 ? undefined : { group, section, counts }
 }

@@ -25,7 +25,7 @@ export class Regrouping {
     return [...this.#byKey.values()]
   }
 
-  add(alert: Classification): void {
+  add(alert: Classification, isAcknowledged: boolean): void {
     const key = this.#keyOf(alert)
     let found = this.#byKey.get(key)
     if (found === undefined) {
@@ -33,7 +33,7 @@ export class Regrouping {
       found = { id, section: new Section(id) }
       this.#byKey.set(key, found)
     }
-    found.section.add(alert)
+    found.section.add(alert, isAcknowledged)
   }
 
   /** Returns the id of the section to which an alert belongs. */

@@ -13,6 +13,7 @@ export class Section {
   readonly alerts: Classification[] = []
   readonly #name: string
   readonly #severities = { critical: 0, warning: 0, info: 0, other: 0 }
+  #acknowledged = 0
   #worst = Number.POSITIVE_INFINITY
   #newest: Instant = Number.NEGATIVE_INFINITY
   #oldest: Instant = Number.POSITIVE_INFINITY
@@ -21,10 +22,11 @@ export class Section {
     this.#name = name
   }
 
-  add(listed: Classification): void {
+  add(listed: Classification, isAcknowledged: boolean): void {
     const { startsAt, rank, urgency } = listed
     this.alerts.push(listed)
     this.#severities[levelOf(rank)]++
+    if (isAcknowledged) this.#acknowledged++
     this.#worst = Math.min(this.#worst, urgency)
     this.#newest = Math.max(this.#newest, startsAt)
     this.#oldest = Math.min(this.#oldest, startsAt)
@@ -32,7 +34,12 @@ export class Section {
 
   /** Describes the section to a client that receives only these of its alerts. */
   besides(sent: readonly Classification[]): WireGroupWindow {
-    return { more: this.alerts.length - sent.length, severities: this.#severities }
+    const acknowledged = this.#acknowledged
+    return {
+      more: this.alerts.length - sent.length,
+      severities: this.#severities,
+      ...(acknowledged > 0 && { acknowledged }),
+    }
   }
 
   /** Negative if the page shows this section before the other. */

@@ -21,6 +21,7 @@ export type WireSeverityCounts = w.Json<typeof WireSeverityCounts>
 export const WireGroupWindow = w.component('GroupWindow', 'What a group has besides the alerts that are listed.', {
   more: w.about(w.number, 'How many further alerts of the group match, and are in the requested states.'),
   severities: w.about(WireSeverityCounts, 'The number of all these alerts, by severity.'),
+  acknowledged: w.optional(w.number, 'How many of all these alerts are acknowledged. Absent if none is.'),
 })
 export type WireGroupWindow = w.Json<typeof WireGroupWindow>
 

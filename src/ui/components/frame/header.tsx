@@ -2,6 +2,8 @@
 
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
+import { useMemo } from 'react'
+import { unsuppressedAlerts } from '../../alerts/unsuppressed-alerts.ts'
 import { useGroups, useOperation } from '../../api/queries.ts'
 import { formatNumber } from '../../i18n/formats.ts'
 import { AccountMenu } from '../../identity/account-menu.tsx'
@@ -68,14 +70,17 @@ function OnCallLink() {
   return <Link to="/on-call" activeOptions={exactPath}>{t`On call`}</Link>
 }
 
+/** Counts what the link lists, which is without the suppressed alerts. */
 function AlertCount() {
   const { data } = useGroups()
-  return data === undefined ? null : (
-    <span className={classes.count}>{formatNumber(data.window?.matching ?? data.alerts.length)}</span>
-  )
+  const count = useMemo(() => data && (data.window?.states.active ?? unsuppressedAlerts(data).length), [data])
+  return count === undefined ? null : <span className={classes.count}>{formatNumber(count)}</span>
 }
 
+/** Counts what the link lists, which includes the planned silences. */
 function SilenceCount() {
   const { data } = useGroups()
-  return data === undefined ? null : <span className={classes.count}>{formatNumber(data.activeSilences)}</span>
+  return data === undefined ? null : (
+    <span className={classes.count}>{formatNumber(data.activeSilences + (data.pendingSilences ?? 0))}</span>
+  )
 }

@@ -116,7 +116,7 @@ export const AlertsToolbar = memo(function AlertsToolbar(props: AlertsToolbarPro
                 onChange={() => change({ states: view.states.symmetricDifference(new Set([state])), open: [] })}
               />
               {capitalized(alertStateNames[state])}{' '}
-              <span className="figures quiet">{formatNumber(model.counts[state])}</span>
+              {model.isLoaded && <span className="figures quiet">{formatNumber(model.counts[state])}</span>}
             </label>
           ))}
         </fieldset>

@@ -76,8 +76,17 @@ export function calendarEntries({ silences, schedules, occurrences }: Sources): 
 /**
  * Whether an entry is a silence of two days or more that has begun. It would be in every cell, and hide what changes.
  */
-export function isLongRunning({ start, end, occurrence }: CalendarEntry, now: Instant): boolean {
+function isLongRunning({ start, end, occurrence }: CalendarEntry, now: Instant): boolean {
   return occurrence === undefined && start <= now && end - start >= 2 * day
+}
+
+/** Returns the long-running entries that overlap a period. */
+export function longRunningIn(
+  { start, end }: Pick<CalendarDay, 'start' | 'end'>,
+  entries: readonly CalendarEntry[],
+  now: Instant,
+): readonly CalendarEntry[] {
+  return entries.filter((entry) => entry.start < end && entry.end > start && isLongRunning(entry, now))
 }
 
 /** Returns the entries that overlap a day, except the long-running ones. */

@@ -15,9 +15,10 @@ import { useMaySilence } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import type { SearchParams } from '../../url-search.ts'
-import { calendarEntries, dayAfter, entriesOn, isLongRunning } from './calendar-days.ts'
+import { calendarEntries, dayAfter, entriesOn, longRunningIn } from './calendar-days.ts'
 import classes from './calendar-page.module.css'
 import { DayColumn } from './day-column.tsx'
+import { MultiDaySilences } from './multi-day-silences.tsx'
 import { ScheduleList } from './schedule-list.tsx'
 
 export function CalendarPage() {
@@ -50,13 +51,13 @@ function Week({ week }: { readonly week: number }) {
   const today = formatDate(now, zone)
   const { data: silences } = useSilences()
   const { data: schedules } = useSchedules()
-  const { data, error } = useOccurrences(dayAfter(today, week * 7, zone).start, dayAfter(today, week * 7 + 6, zone).end)
+  const period = { start: dayAfter(today, week * 7, zone).start, end: dayAfter(today, week * 7 + 6, zone).end }
+  const { data, error } = useOccurrences(period.start, period.end)
   const entries = useMemo(
     () => (silences && schedules && data ? calendarEntries({ silences, schedules, ...data }) : []),
     [silences, schedules, data],
   )
   const days = Array.from({ length: 7 }, (_, index) => dayAfter(today, week * 7 + index, zone))
-  const lasting = entries.filter((entry) => isLongRunning(entry, now)).length
   return (
     <>
       <FieldError text={error?.message} />
@@ -65,11 +66,7 @@ function Week({ week }: { readonly week: number }) {
           <DayColumn key={day.date} day={day} entries={entriesOn(day, entries, now)} now={now} zone={zone} />
         ))}
       </div>
-      {lasting > 0 && (
-        <p>
-          <Link to="/silences">{t`Multi-day silences: ${lasting}`}</Link>
-        </p>
-      )}
+      <MultiDaySilences entries={longRunningIn(period, entries, now)} />
       {data?.isComplete === false && (
         <p className="quiet">{t`Some occurrences of frequent schedules are not shown.`}</p>
       )}

@@ -6,7 +6,7 @@ import { useMemo, useState } from 'react'
 import type { Instant } from '../../../model/time/instant.ts'
 import { Button } from '../../components/button/button.tsx'
 import { formatShortDay, formatTimeOfDay } from '../../components/time/format-time.ts'
-import { silenceStateNames } from '../../i18n/terms.ts'
+import { showMoreText, silenceStateNames } from '../../i18n/terms.ts'
 import type { TimeZone } from '../../settings/settings.ts'
 import { lineText } from '../../silences/line-matchers.ts'
 import { fromWireMatcher } from '../../silences/wire-silence.ts'
@@ -21,6 +21,9 @@ interface DayProps {
   readonly zone: TimeZone
 }
 
+/** How many entries a click adds. */
+const step = 50
+
 export function DayColumn({ entries, ...props }: DayProps & { readonly entries: readonly CalendarEntry[] }) {
   const [limit, setLimit] = useState(6)
   const { day, now, zone } = props
@@ -33,7 +36,11 @@ export function DayColumn({ entries, ...props }: DayProps & { readonly entries: 
           <Entry key={entry.key} entry={entry} {...props} />
         ))}
       </ul>
-      {hidden > 0 && <Button variant="text" onClick={() => setLimit(limit + 50)}>{t`${hidden} more`}</Button>}
+      {hidden > 0 && (
+        <Button variant="text" onClick={() => setLimit(limit + step)}>
+          {hidden > step ? showMoreText(step, hidden) : t`${hidden} more`}
+        </Button>
+      )}
     </section>
   )
 }

@@ -14,12 +14,14 @@ import { labelOf } from '../../filter/labels.ts'
 import { alertCountText, moreText } from '../../i18n/terms.ts'
 import { useServices } from '../../services.tsx'
 import { mutedAlerts } from './model/muted-alerts.ts'
+import { matchesLabels, type SilenceItem } from './model/silence-item.ts'
 import classes from './muted-alerts.module.css'
 
 /** How many alerts are listed. The History page has all of them. */
 const maxAlerts = 50
 
-export function MutedAlerts({ silenceId }: { readonly silenceId: string }) {
+export function MutedAlerts({ item }: { readonly item: SilenceItem }) {
+  const silenceId = item.silence.id
   const { client } = useServices()
   const { data } = useQuery({
     queryKey: ['muted-alerts', silenceId],
@@ -30,13 +32,15 @@ export function MutedAlerts({ silenceId }: { readonly silenceId: string }) {
     // If the server has no history, this request always fails, and the page leaves this section out.
     retry: false,
   })
-  const alerts = mutedAlerts(data?.entries ?? [])
+  // An entry also has the alerts of its group that other silences have suppressed.
+  const alerts = mutedAlerts(data?.entries ?? []).filter(({ labels }) => matchesLabels(item, labels))
   if (alerts.length === 0) return null
   const comparison = compareAlerts(alerts.slice(0, maxAlerts), { isPartial: true, lineLength: 120 })
+  const isPartial = data?.next !== undefined || data?.entries.some((entry) => entry.alertCount > entry.alerts.length)
   return (
     <TitledCard
       title={t`Suppressed notifications`}
-      note={alertCountText(alerts.length)}
+      note={isPartial ? t`at least ${alertCountText(alerts.length)}` : alertCountText(alerts.length)}
       actions={
         <Link className={buttonClass('text')} to="/history" search={{ search: [silenceId] }}>{t`Show in History`}</Link>
       }

@@ -48,11 +48,15 @@ export function SilencePage() {
 /** A comment of one line, with at most this many characters, is the title. */
 const maxTitleLength = 80
 
+/** An alert that a silence only matches may be in any state. */
+const otherStates = { inhibited: ['true'], muted: ['true'] }
+
 function SilenceView({ item }: { readonly item: SilenceItem }) {
   const { id, createdBy, endsAt } = item.silence
   const state = stateAt(item, useStateTime(useMemo(() => [item], [item])))
   const all = useAllGroups().data?.alerts
   const alerts = useMemo(() => alertsOf(item, state, all ?? []), [item, state, all])
+  const isSilenced = state === 'active' && item.receivers.length === 0
   const maySilence = useMaySilence()
   const comment = item.silence.comment.trim()
   const isTitle = comment !== '' && !comment.includes('\n') && [...comment].length <= maxTitleLength
@@ -96,20 +100,27 @@ function SilenceView({ item }: { readonly item: SilenceItem }) {
       )}
       {state !== 'expired' && (
         <TitledCard
-          title={state === 'active' ? t`Silenced now` : t`Matching now`}
-          note={formatNumber(alerts.length)}
+          title={isSilenced ? t`Silenced now` : t`Matching now`}
+          note={all && formatNumber(alerts.length)}
           actions={
-            <Link
-              className={buttonClass('text')}
-              to="/alerts"
-              search={{ filter: [formatMatchers(item.matchers)], silenced: ['true'] }}
-            >{t`Show in Alerts`}</Link>
+            // The filter of the Alerts page has only one set of matchers.
+            item.alternatives.length === 0 && (
+              <Link
+                className={buttonClass('text')}
+                to="/alerts"
+                search={{
+                  filter: [formatMatchers(item.matchers)],
+                  silenced: ['true'],
+                  ...(!isSilenced && otherStates),
+                }}
+              >{t`Show in Alerts`}</Link>
+            )
           }
         >
           <AlertSummaryList alerts={alerts} />
         </TitledCard>
       )}
-      {state !== 'pending' && <MutedAlerts silenceId={id} />}
+      {state !== 'pending' && <MutedAlerts item={item} />}
     </div>
   )
 }

@@ -14,7 +14,7 @@ import { EmptyState } from './empty-state.tsx'
 import { ExtendMenu } from './list/extend-menu.tsx'
 import { SilenceList } from './list/silence-list.tsx'
 import type { SilenceItem } from './model/silence-item.ts'
-import { countByCreator, findSilences } from './model/silence-item.ts'
+import { findSilences } from './model/silence-item.ts'
 import { readSilencesView, type SilencesView, writeSilencesView } from './model/silences-view.ts'
 import { useSilenceActions } from './model/use-silence-actions.ts'
 import { useSilenceItems, useStateTime } from './model/use-silence-items.ts'
@@ -47,7 +47,6 @@ export function SilencesPage() {
     () => findSilences(items ?? [], { state, creator, order, search, hasPartial, now, alerts, sortedAs }),
     [items, state, creator, order, search, hasPartial, now, alerts, sortedAs],
   )
-  const creators = useMemo(() => countByCreator(items ?? []), [items])
   const [selectedIds, setSelectedIds] = useSelectedIds('/silences')
   // useState keeps the function the same in each rendering, so the memoized lines do not render again.
   const [select] = useState(() => (id: string) => setSelectedIds((ids) => ids.symmetricDifference(new Set([id]))))
@@ -78,8 +77,8 @@ export function SilencesPage() {
       <PageTitle isHidden>{t`Silences`}</PageTitle>
       <SilencesToolbar
         view={view}
-        counts={found.counts}
-        creators={creators}
+        counts={items && found.counts}
+        creators={found.creators}
         onChange={change}
         searchRef={searchField}
       />

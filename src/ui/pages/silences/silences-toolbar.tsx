@@ -7,7 +7,7 @@ import { buttonClass } from '../../components/button/button.tsx'
 import { ChoiceGroup } from '../../components/field/choice-group.tsx'
 import { useSearchField } from '../../components/field/use-search-field.ts'
 import { Choices, MenuButton } from '../../components/menu/menu.tsx'
-import { capitalized } from '../../i18n/formats.ts'
+import { capitalized, formatNumber } from '../../i18n/formats.ts'
 import { listedStateNames } from '../../i18n/terms.ts'
 import type { SearchParams } from '../../url-search.ts'
 import type { CreatorCount } from './model/silence-item.ts'
@@ -23,7 +23,8 @@ import classes from './silences-toolbar.module.css'
 
 interface SilencesToolbarProps {
   readonly view: SilencesView
-  readonly counts: Readonly<Record<ListedState, number>>
+  /** Undefined until the silences have loaded. */
+  readonly counts: Readonly<Record<ListedState, number>> | undefined
   readonly creators: readonly CreatorCount[]
   readonly onChange: (change: Partial<SilencesView>) => void
   readonly searchRef: Ref<HTMLInputElement>
@@ -53,7 +54,7 @@ export function SilencesToolbar({ view, counts, creators, onChange, searchRef }:
         choices={listedStates.map((state) => ({
           value: state,
           text: capitalized(listedStateNames[state]),
-          count: counts[state],
+          ...(counts && { count: counts[state] }),
         }))}
       />
       <input
@@ -96,5 +97,5 @@ function creatorOptions(creators: readonly CreatorCount[], chosen: string) {
   const isKnown = chosen === '' || creators.some(({ name }) => name === chosen)
   return [...(isKnown ? [] : [{ name: chosen, count: 0 }]), ...creators]
     .filter(({ name }) => name !== '')
-    .map(({ name, count }) => ({ value: name, text: `${name} (${count})` }))
+    .map(({ name, count }) => ({ value: name, text: `${name} (${formatNumber(count)})` }))
 }

@@ -41,6 +41,7 @@ function groupOf(title: Readonly<Record<string, string>>, alerts: readonly WireA
     counts,
     routed: [],
     more: 0,
+    unacknowledged: 0,
     sources: [],
   }
 }

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { type CSSProperties, useCallback, useEffect, useRef, useState } from 'react'
 import card from '../../../components/card/card.module.css'
 import { useShortcuts } from '../../../components/shortcuts/use-shortcuts.ts'
+import { moreText, showMoreText } from '../../../i18n/terms.ts'
 import { useMaySilence } from '../../../identity/use-identity.ts'
 import { useMediaQuery } from '../../../use-media-query.ts'
 import { useWindowList } from '../../../use-window-list.ts'
@@ -131,10 +132,15 @@ export function AlertList(props: AlertListProps) {
               )}
               {row.kind === 'more' && (
                 <div className={`${card.part} ${classes.more}`} data-severity={row.group.group.worst} data-last>
-                  <button
-                    type="button"
-                    onClick={() => onExpandGroup(row.group.group.id)}
-                  >{t`Show ${row.hidden} more`}</button>
+                  {row.available === 0 ? (
+                    <span className="quiet">
+                      {moreText(row.hidden)} · {t`Use a filter to see the rest.`}
+                    </span>
+                  ) : (
+                    <button type="button" onClick={() => onExpandGroup(row.group.group.id)}>
+                      {showMoreText(row.available, row.hidden)}
+                    </button>
+                  )}
                 </div>
               )}
             </div>

@@ -47,7 +47,7 @@ interface GroupHeaderProps {
 
 export const GroupHeader = memo(function GroupHeader(props: GroupHeaderProps) {
   const { group, facts, view, styles, selected, acknowledgement, actions } = props
-  const { onlyShown, comparison, texts } = facts
+  const { onlyShown, comparison, texts, unacknowledged } = facts
   const lone = facts.lone?.entry.alert
   const labels = titleLabels(facts.title)
   const alerts = onlyShown ?? (lone ? [lone] : group.entries.map(({ alert }) => alert))
@@ -90,15 +90,19 @@ export const GroupHeader = memo(function GroupHeader(props: GroupHeaderProps) {
           <>
             <DeliveryProblems {...facts} />
             {acknowledgement && <AcknowledgedBadge {...acknowledgement} />}
-            {props.mayAcknowledge && facts.isAwaited && facts.isUnacknowledged && !group.entries.every(isAnswered) && (
+            {props.mayAcknowledge && facts.isAwaited && unacknowledged > 0 && !group.entries.every(isAnswered) && (
               <button type="button" onClick={acknowledge}>
-                {lone ? t`Acknowledge` : t`Acknowledge ${count}`}
+                {lone ? t`Acknowledge` : t`Acknowledge ${{ count: unacknowledged }}`}
               </button>
             )}
           </>
         }
         actions={
-          lone ? <SilenceLink alert={lone} /> : <NewSilenceLink search={search}>{t`Silence ${count}`}</NewSilenceLink>
+          lone ? (
+            <SilenceLink alert={lone} />
+          ) : (
+            count > 0 && <NewSilenceLink search={search}>{t`Silence ${count}`}</NewSilenceLink>
+          )
         }
         onClick={() => lone && actions.toggleOpen(lone.fingerprint)}
       >

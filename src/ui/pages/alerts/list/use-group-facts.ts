@@ -25,9 +25,9 @@ export interface GroupFacts {
    * not seen.
    */
   readonly onlyShown: readonly WireAlert[] | undefined
-  /** Whether an alert of the group is not acknowledged. */
-  readonly isUnacknowledged: boolean
-  /** The escalation of all those alerts. Undefined if they have none, or different ones. */
+  /** How many alerts the group's button would acknowledge. */
+  readonly unacknowledged: number
+  /** The escalation of all unacknowledged alerts. Undefined if they have none, or different ones. */
   readonly escalation: WireEscalation | undefined
   /** Whether someone is expected to acknowledge. */
   readonly isAwaited: boolean
@@ -50,7 +50,8 @@ export function useGroupFacts(
         const { more, entries: firing, sources } = group
         const alerts = entries.map(({ entry }) => entry.alert)
         const open = firing.flatMap(({ alert, isAcknowledged }) => (isAcknowledged ? [] : alert.fingerprint))
-        const shown = entries.flatMap(({ entry, isRemoved }) => (isRemoved ? [] : entry.alert))
+        const shown = entries.flatMap(({ entry, isRemoved }) => (isRemoved ? [] : entry))
+        const isHeldBack = more === 0 && shown.length < firing.length
         const compare = (title: Labels): AlertComparison =>
           compareAlerts(alerts, { title, columns, hidden, common, isPartial: more > 0, maxValueLength })
         const lone = entries.length + more === 1 ? entries[0] : undefined
@@ -62,11 +63,13 @@ export function useGroupFacts(
           title,
           comparison,
           lone,
-          onlyShown: more === 0 && shown.length < firing.length ? shown : undefined,
+          onlyShown: isHeldBack ? shown.map(({ alert }) => alert) : undefined,
           texts: rowTexts(alerts, comparison.namingOf),
           isAwaited: sources.some(({ group }) => group.expectsAcknowledgement),
           failures: failuresOf(group),
-          isUnacknowledged: open.length + more > 0,
+          unacknowledged: isHeldBack
+            ? shown.filter(({ isAcknowledged }) => !isAcknowledged).length
+            : group.unacknowledged,
           escalation: sharedEscalation(open.map((each) => escalations?.get(each))),
         }
       }),

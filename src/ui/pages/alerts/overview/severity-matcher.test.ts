@@ -10,3 +10,8 @@ test.each([
   const alerts = [...values.map((severity) => ({ severity })), {}]
   expect(String(severityMatcher(severity, alerts))).toBe(expected)
 })
+
+test('alerts of Sloth are selected by their own label', () => {
+  const alerts = [{ sloth_severity: 'page' }, { sloth_severity: 'ticket' }, {}]
+  expect(String(severityMatcher('critical', alerts))).toBe('sloth_severity="page"')
+})

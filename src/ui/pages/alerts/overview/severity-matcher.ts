@@ -8,9 +8,12 @@ import { type Labels, labelOf } from '../../../filter/labels.ts'
 
 /** @param alerts label sets, of which at least one has the severity */
 export function severityMatcher(severity: Severity, alerts: readonly Labels[]): Matcher {
-  const values = new Set<string>()
-  for (const labels of alerts) if (severityOf(labels) === severity) values.add(labelOf(labels, 'severity'))
+  const own = alerts.filter((labels) => severityOf(labels) === severity)
+  // The alerts that Sloth generates have their severity in another label.
+  const isOfSloth = own.every((labels) => severityOf({ severity: labelOf(labels, 'severity') }) !== severity)
+  const name = isOfSloth ? 'sloth_severity' : 'severity'
+  const values = new Set(own.map((labels) => labelOf(labels, name)))
   const [only = ''] = values
-  if (values.size <= 1) return new Matcher('=', 'severity', only)
-  return new Matcher('=~', 'severity', [...values].sort().map(quoteRegexp).join('|'))
+  if (values.size <= 1) return new Matcher('=', name, only)
+  return new Matcher('=~', name, [...values].sort().map(quoteRegexp).join('|'))
 }

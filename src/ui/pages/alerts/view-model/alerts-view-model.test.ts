@@ -250,3 +250,25 @@ test('an alert is not marked as removed because its group merges with another on
     ['P', [false]],
   ])
 })
+
+test('a group whose alerts have gone counts none, and an alert in two groups is removed once', () => {
+  const { groups, removed } = keepOrder(cardsOf(toPager, { ...toChat, alerts: ['1', '2'] }), [])
+  expect(groups.map(({ group }) => group.counts.other)).toEqual([0, 0])
+  expect(removed).toBe(2)
+})
+
+test.each([
+  { sent: 10, more: 990, isExpanded: false, hidden: 990, available: 990 },
+  { sent: 10, more: 5990, isExpanded: false, hidden: 5990, available: 1990 },
+  { sent: 2000, more: 4000, isExpanded: true, hidden: 4000, available: 0 },
+  { sent: 3000, more: 0, isExpanded: false, hidden: 2975, available: 2975 },
+])('with $sent alerts sent and $more not, $available more can be shown', ({ sent, more, isExpanded, ...expected }) => {
+  const names = Array.from({ length: sent }, (_, index) => `${index}`)
+  const window = { more, severities: { critical: 0, warning: 0, info: 0, other: sent + more } }
+  const entries = entriesOf(
+    names.map((name) => alertOf(name)),
+    [groupOf('A', names, { window })],
+  )
+  const order = inFreshOrder(groupAndSort(entries, { groupBy: undefined, order: 'name' }))
+  expect(toRows(order, { groups: new Set(isExpanded ? ['A'] : []), alerts: new Set() }).at(-1)).toMatchObject(expected)
+})

@@ -22,6 +22,8 @@ export interface DisplayGroup {
   readonly counts: Readonly<Record<Severity, number>>
   /** Number of alerts that the server has not sent. */
   readonly more: number
+  /** Number of alerts that no one has acknowledged, including those that the server has not sent. */
+  readonly unacknowledged: number
   /**
    * The groups in the server's response, which differ only in their receivers. Empty when the user has chosen to group
    * by labels.
@@ -122,10 +124,13 @@ function toDisplayGroup(
   const counts: Record<Severity, number> = { critical: 0, warning: 0, info: 0, other: 0 }
   for (const { severity } of entries) counts[severity]++
   const worst = severities.find((severity) => (window?.severities ?? counts)[severity] > 0) ?? 'other'
+  const more = window?.more ?? 0
+  const acknowledged = window?.acknowledged ?? entries.filter(({ isAcknowledged }) => isAcknowledged).length
   return {
     ...content,
     entries,
-    more: window?.more ?? 0,
+    more,
+    unacknowledged: entries.length + more - acknowledged,
     counts: window?.severities ?? counts,
     worst,
   }

@@ -8,10 +8,20 @@ import type { StableEntry, StableGroup, StableOrder } from './stable-order.ts'
 /** How many alerts a group shows at first. More would bury the next group. */
 const maxAlerts = { amongOthers: 5, alone: 25 }
 
+/** If the server sends only some alerts, it sends at most this many of a group that is shown in full. */
+const maxSentOfGroup = 2000
+
 export type Row =
   | { readonly kind: 'group'; readonly key: string; readonly group: StableGroup }
   | { readonly kind: 'alert'; readonly key: string; readonly group: StableGroup; readonly line: StableEntry }
-  | { readonly kind: 'more'; readonly key: string; readonly group: StableGroup; readonly hidden: number }
+  | {
+      readonly kind: 'more'
+      readonly key: string
+      readonly group: StableGroup
+      readonly hidden: number
+      /** How many of the hidden alerts appear when the group is shown in full. */
+      readonly available: number
+    }
 
 export interface Expansion {
   /** Ids of the groups that are shown in full. */
@@ -29,12 +39,13 @@ export function toRows({ groups }: StableOrder, expanded: Expansion): readonly R
     const count = expanded.groups.has(id) ? entries.length : visibleCount(entries, { limit, open: expanded.alerts })
     // The server has not sent all alerts of a large group. It does so when the group is shown in full.
     const hidden = entries.length - count + group.group.more
+    const available = group.group.more === 0 ? hidden : Math.min(hidden, Math.max(0, maxSentOfGroup - count))
     return [
       { kind: 'group', key: `g ${id}`, group },
       ...entries.slice(0, count).map((line): Row => {
         return { kind: 'alert', key: `a ${line.entry.alert.fingerprint} ${id}`, group, line }
       }),
-      ...(hidden === 0 ? [] : [{ kind: 'more', key: `m ${id}`, group, hidden } as const]),
+      ...(hidden === 0 ? [] : [{ kind: 'more', key: `m ${id}`, group, hidden, available } as const]),
     ]
   })
 }

@@ -19,7 +19,7 @@ export interface StableOrder {
   readonly groups: readonly StableGroup[]
   /** The new alerts that are not shown yet. An alert in several groups is included once. */
   readonly added: readonly AlertEntry[]
-  /** Number of alerts that are still visible but marked as removed. */
+  /** Number of alerts that are still visible but marked as removed. An alert in several groups counts once. */
   readonly removed: number
   /** Whether an alert that needs someone would now stand elsewhere, or one that no longer does. */
   readonly isOutdated: boolean
@@ -40,7 +40,7 @@ export function keepOrder(shown: readonly DisplayGroup[], current: readonly Disp
   const currentGroups = new Map(current.flatMap((group) => idsOf(group).map((id) => [id, group] as const)))
   const notShown = new Set(current)
   const added = new Map<string, AlertEntry>()
-  let removed = 0
+  const removed = new Set<string>()
   let isOutdated = false
   const groups = shown.map((old): StableGroup => {
     const [group] = idsOf(old).flatMap((id) => currentGroups.get(id) ?? [])
@@ -53,17 +53,23 @@ export function keepOrder(shown: readonly DisplayGroup[], current: readonly Disp
       const entry = remaining.get(fingerprint)
       remaining.delete(fingerprint)
       const isRemoved = entry === undefined && isComplete
-      if (isRemoved) removed++
+      if (isRemoved) removed.add(fingerprint)
       isOutdated ||= entry !== undefined && isAnswered(entry) !== isAnswered(oldEntry)
       return { entry: entry ?? oldEntry, isRemoved }
     })
     for (const [fingerprint, entry] of remaining) added.set(fingerprint, entry)
-    return { group: group === undefined ? old : { ...group, id: old.id }, entries }
+    return { group: group === undefined ? emptied(old) : { ...group, id: old.id }, entries }
   })
   for (const { entries } of notShown) {
     for (const entry of entries) added.set(entry.alert.fingerprint, entry)
   }
-  return { groups, added: [...added.values()], removed, isOutdated }
+  return { groups, added: [...added.values()], removed: removed.size, isOutdated }
+}
+
+/** Returns a group whose alerts have all gone. Their lines remain, but its header must not count them. */
+function emptied(group: DisplayGroup): DisplayGroup {
+  const counts = { critical: 0, warning: 0, info: 0, other: 0 }
+  return { ...group, entries: [], sources: [], counts, more: 0, unacknowledged: 0 }
 }
 
 /**

@@ -5,7 +5,9 @@ import { useDeferredValue, useMemo, useRef } from 'react'
 import type { WireSeverityCounts } from '../../../../api/tocsin/window/window-schema.ts'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
 import type { LoadedGroups } from '../../../api/queries.ts'
+import { cached } from '../../../cached.ts'
 import { matchersOf } from '../../../filter/chip.ts'
+import type { Labels } from '../../../filter/labels.ts'
 import { LabelVocabulary } from '../../../filter/vocabulary.ts'
 import type { AlertsView } from '../alerts-view.ts'
 import {
@@ -85,8 +87,13 @@ export function useAlertsViewModel(data: LoadedGroups | undefined, view: AlertsV
   const active = useMemo(() => uniqueAlerts(filterByState(filtered, new Set(['active']))), [filtered])
   const vocabulary = useMemo(() => {
     const source = filtered.length > 0 ? filtered : all
-    return new LabelVocabulary(() => uniqueAlerts(source).map(({ labels }) => labels))
-  }, [filtered, all])
+    // The values of alerts in other states are suggested too, but a count says how many alerts would be listed.
+    const listed = cached((groups: readonly GroupEntries[]) => new Set(labelsOf(filterByState(groups, states))))
+    return new LabelVocabulary(
+      () => labelsOf(source),
+      (labels) => listed(source).has(labels),
+    )
+  }, [filtered, all, states])
   return useMemo(
     () => ({
       isLoaded: latest !== undefined,
@@ -107,4 +114,8 @@ export function useAlertsViewModel(data: LoadedGroups | undefined, view: AlertsV
     }),
     [latest, window, all, filtered, counts, groups, alerts, severities, unanswered, active, vocabulary],
   )
+}
+
+function labelsOf(groups: readonly GroupEntries[]): readonly Labels[] {
+  return uniqueAlerts(groups).map(({ labels }) => labels)
 }

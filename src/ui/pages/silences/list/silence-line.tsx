@@ -57,7 +57,7 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
   const totalText = hasMore && t`${total} matchers`
   const orderedTags = isNarrow ? exclusionsFirst(tags) : tags
   const count = alerts.length === 0 ? t`no alerts` : alertCountText(alerts.length)
-  const notes = [!isNarrow && totalText, state !== 'expired' && count]
+  const notes = [!isNarrow && totalText, state !== 'expired' && props.alerts !== undefined && count]
   const scheduleId = scheduleIdOf(silence)
   const Actions = isNarrow ? LineActionsMenu : LineActions
   const toggle = (): void => onToggle(silence.id)

@@ -1,13 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { WireSilence } from '../../../../api/v2/schema.ts'
-import {
-  countByCreator,
-  findSilences,
-  nextStateChange,
-  type SilenceQuery,
-  stateAt,
-  toSilenceItem,
-} from './silence-item.ts'
+import { alertsOf, findSilences, nextStateChange, type SilenceQuery, stateAt, toSilenceItem } from './silence-item.ts'
 import { searchTerms } from './silence-search.ts'
 
 const now = Date.parse('2026-11-21T12:00:00Z')
@@ -67,11 +60,22 @@ test('search terms', () => {
   expect(searchTerms(' a="b c"  Disk ')).toEqual(['a="b c"', 'Disk'])
 })
 
-test('creators, by number of silences', () => {
-  expect(countByCreator(all)).toEqual([
-    { name: 'ann', count: 3 },
-    { name: 'bob', count: 1 },
-  ])
+test.each<[Partial<SilenceQuery>, readonly string[]]>([
+  [{}, ['ann 2', 'bob 1']],
+  [{ creator: 'bob' }, ['ann 2', 'bob 1']],
+  [{ state: 'expired' }, ['ann 1']],
+  [{ search: 'kernel' }, ['ann 1']],
+])('with %o, a creator has the number of silences that choosing them lists', (change, expected) => {
+  const { creators } = findSilences(all, { ...query, ...change })
+  expect(creators.map(({ name, count }) => `${name} ${count}`)).toEqual(expected)
+})
+
+test('a silence for some receivers has the alerts that it matches', () => {
+  const receiverMatchers = [[{ name: 'name', value: 'chat', isRegex: false, isEqual: true }]]
+  const item = toSilenceItem(silence('a', { receiverMatchers }))
+  const alerts = ['data base', 'web'].map((team) => ({ labels: { team }, status: { silencedBy: [] } })) as never
+  expect(alertsOf(item, 'active', alerts)).toHaveLength(1)
+  expect(alertsOf(item, 'expired', alerts)).toHaveLength(0)
 })
 
 test('the next change of state', () => {

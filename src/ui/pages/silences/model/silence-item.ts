@@ -4,7 +4,8 @@
 import type { WireAlert, WireSilence } from '../../../../api/v2/schema.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
-import { matchesAll } from '../../../filter/labels.ts'
+import { cached } from '../../../cached.ts'
+import { type Labels, matchesAll } from '../../../filter/labels.ts'
 import { fromWireMatcher } from '../../../silences/wire-silence.ts'
 import { searchSilences } from './silence-search.ts'
 import type { ListedState, SilenceOrder, SilenceState } from './silences-view.ts'
@@ -60,10 +61,19 @@ function alertsBySilence(all: readonly WireAlert[]): ReadonlyMap<string, readonl
   return index
 }
 
-/** Returns the alerts that an active silence suppresses, or that a pending one matches. */
+/**
+ * Returns the alerts that an active silence suppresses, or that a pending one matches. The server does not mark an
+ * alert as silenced if that holds only for some receivers, so such a silence goes by its matchers too.
+ */
 export function alertsOf(item: SilenceItem, state: SilenceState, all: readonly WireAlert[]): readonly WireAlert[] {
-  if (state !== 'pending') return alertsBySilence(all).get(item.silence.id) ?? []
-  return all.filter(({ labels }) => [item.matchers, ...item.alternatives].some((set) => matchesAll(set, labels)))
+  if (state === 'expired') return []
+  if (state === 'active' && item.receivers.length === 0) return alertsBySilence(all).get(item.silence.id) ?? []
+  return all.filter(({ labels }) => matchesLabels(item, labels))
+}
+
+/** Whether one of a silence's sets of matchers matches an alert. */
+export function matchesLabels({ matchers, alternatives }: SilenceItem, labels: Labels): boolean {
+  return [matchers, ...alternatives].some((set) => matchesAll(set, labels))
 }
 
 /** Returns the next time at which a silence starts or ends, or undefined when there is none. */
@@ -98,16 +108,20 @@ export interface FoundSilences {
   readonly counts: Readonly<Record<ListedState, number>>
   /** Number of silences in the chosen state that only `hasPartial` lists. */
   readonly partialCount: number
+  /** How many silences the list would have for each creator. */
+  readonly creators: readonly CreatorCount[]
 }
 
 export function findSilences(all: readonly SilenceItem[], query: SilenceQuery): FoundSilences {
   const { meant, partial } = searchSilences(all, query.search, query.alerts ?? [])
+  const listOf = (item: SilenceItem): ListedState => (stateAt(item, query.now) === 'expired' ? 'expired' : 'active')
   const byState = (some: readonly SilenceItem[]) =>
     Object.groupBy(
       some.filter(({ silence }) => query.creator === '' || silence.createdBy === query.creator),
-      (item): ListedState => (stateAt(item, query.now) === 'expired' ? 'expired' : 'active'),
+      listOf,
     )
-  const listed = byState(query.hasPartial ? [...meant, ...partial] : meant)
+  const found = query.hasPartial ? [...meant, ...partial] : meant
+  const listed = byState(found)
   const items = listed[query.state] ?? []
   const { sortedAs = (item) => item, now } = query
   const compare = comparatorFor(query)
@@ -116,6 +130,7 @@ export function findSilences(all: readonly SilenceItem[], query: SilenceQuery): 
     items: items.sort((a, b) => isPlanned(a) - isPlanned(b) || compare(sortedAs(a), sortedAs(b))),
     counts: { active: listed.active?.length ?? 0, expired: listed.expired?.length ?? 0 },
     partialCount: byState(partial)[query.state]?.length ?? 0,
+    creators: countByCreator(found.filter((item) => listOf(item) === query.state)),
   }
 }
 
@@ -124,7 +139,7 @@ function comparatorFor({ order, state, alerts = [], now }: SilenceQuery): (a: Si
     if (a.startsAt > now && b.startsAt > now) return a.startsAt - b.startsAt
     return state === 'expired' ? b.endsAt - a.endsAt : a.endsAt - b.endsAt
   }
-  const countOf = (item: SilenceItem): number => alertsOf(item, 'active', alerts).length
+  const countOf = cached((item: SilenceItem) => alertsOf(item, 'active', alerts).length)
   switch (order) {
     case 'ending':
       return byNextChange
@@ -145,7 +160,7 @@ export interface CreatorCount {
 }
 
 /** Returns the creators of silences with the number of their silences. The creator with the most silences is first. */
-export function countByCreator(all: readonly SilenceItem[]): readonly CreatorCount[] {
+function countByCreator(all: readonly SilenceItem[]): readonly CreatorCount[] {
   const counts = new Map<string, number>()
   for (const { silence } of all) counts.set(silence.createdBy, (counts.get(silence.createdBy) ?? 0) + 1)
   return [...counts]

@@ -5,11 +5,10 @@ import { useVirtualizer } from '@tanstack/react-virtual'
 import { useRef } from 'react'
 import { Matcher } from '../../../model/matchers/matcher.ts'
 import { addChip, chipOf } from '../../filter/chip.ts'
-import { severityNames } from '../../i18n/terms.ts'
 import { formatUrlSearch } from '../../url-search.ts'
 import { useOverscan } from '../../use-overscan.ts'
 import { type AlertsView, writeAlertsView } from '../alerts/alerts-view.ts'
-import type { Matrix, MatrixLine } from './matrix.ts'
+import { countsText, type Matrix, type MatrixLine } from './matrix.ts'
 import classes from './matrix-table.module.css'
 
 const rowHeight = 32
@@ -67,10 +66,7 @@ export function MatrixTable({ matrix: { rows, columns, cell }, labels, view }: M
                   const href = hrefOf({ [labels.rows]: row.value, [labels.columns]: column.value })
                   return (
                     <td key={column.value} data-severity={found.worst}>
-                      <a
-                        href={href}
-                        title={`${row.value}, ${column.value}: ${found.count} ${severityNames[found.worst]}`}
-                      >
+                      <a href={href} title={`${row.value}, ${column.value}: ${countsText(found)}`}>
                         {found.count}
                       </a>
                     </td>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { WireAlert } from '../../../api/v2/schema.ts'
-import { toMatrix } from './matrix.ts'
+import { countsText, toMatrix } from './matrix.ts'
 
 test('counts alerts by two labels, the most severe first', () => {
   const alerts = [
@@ -11,13 +11,21 @@ test('counts alerts by two labels, the most severe first', () => {
     { alertname: 'Load', severity: 'info' },
   ].map((labels) => ({ labels }) as unknown as WireAlert) // the function reads nothing else
   const { rows, columns, cell } = toMatrix(alerts, { rows: 'instance', columns: 'alertname' })
-  expect(rows).toEqual([
+  expect(rows).toMatchObject([
     { value: 'b', short: 'b', count: 1, worst: 'critical' },
     { value: 'a', short: 'a', count: 3, worst: 'warning' },
     { value: '', short: '', count: 1, worst: 'info' },
   ])
   expect(columns.map(({ value, count }) => `${value} ${count}`)).toEqual(['Down 1', 'Disk 2', 'Load 2'])
-  expect([cell('a', 'Disk'), cell('b', 'Disk')]).toEqual([{ count: 2, worst: 'warning' }, undefined])
+  expect([cell('a', 'Disk'), cell('b', 'Disk')]).toMatchObject([{ count: 2, worst: 'warning' }, undefined])
+})
+
+test('the text of a cell counts each severity by itself', () => {
+  const alerts = Array.from({ length: 90 }, (_, index) => ({
+    labels: { severity: index < 88 ? 'warning' : 'critical' },
+  })) as unknown as readonly WireAlert[] // the function reads nothing else
+  const cell = toMatrix(alerts, { rows: 'job', columns: 'instance' }).cell('', '')
+  expect(cell && countsText(cell)).toBe('2 critical, 88 warning')
 })
 
 test('leaves out the columns after the first 200, but not the most severe one', () => {

@@ -4,11 +4,14 @@ import type { WireAlert } from '../../../api/v2/schema.ts'
 import { shortenValues } from '../../../model/labels/shorten-values.ts'
 import { type Severity, severities, severityOf } from '../../alerts/severity.ts'
 import { labelOf } from '../../filter/labels.ts'
+import { severityNames } from '../../i18n/terms.ts'
 import { naturalKey } from '../../natural-key.ts'
 
 export interface MatrixCell {
   readonly count: number
   readonly worst: Severity
+  /** The number of alerts of each severity that occurs. */
+  readonly counts: Readonly<Partial<Record<Severity, number>>>
 }
 
 /** A row or a column. */
@@ -65,7 +68,15 @@ export function toMatrix(
 function count(cells: Map<string, MatrixCell>, value: string, severity: Severity): void {
   const known = cells.get(value)
   const isWorse = known === undefined || severities.indexOf(severity) < severities.indexOf(known.worst)
-  cells.set(value, { count: (known?.count ?? 0) + 1, worst: isWorse ? severity : known.worst })
+  const counts = { ...known?.counts, [severity]: (known?.counts[severity] ?? 0) + 1 }
+  cells.set(value, { count: (known?.count ?? 0) + 1, worst: isWorse ? severity : known.worst, counts })
+}
+
+/** Returns a text such as `2 critical, 88 warning`. */
+export function countsText({ counts }: MatrixCell): string {
+  return severities
+    .flatMap((severity) => (counts[severity] ? `${counts[severity]} ${severityNames[severity]}` : []))
+    .join(', ')
 }
 
 function sorted(cells: ReadonlyMap<string, MatrixCell>): readonly MatrixLine[] {

@@ -18,6 +18,11 @@ export class PageClock {
     return Date.now() + this.#skew
   }
 
+  /** Converts a time that a library has read from the browser's clock. */
+  toServerTime(browserTime: Instant): Instant {
+    return browserTime + this.#skew
+  }
+
   /** @param serverNow the time in a response that has just arrived */
   synchronize(serverNow: Instant): void {
     const skew = serverNow - Date.now()

@@ -4,6 +4,7 @@
 
 import { QueryClient } from '@tanstack/react-query'
 import { createContext, type ReactNode, useContext } from 'react'
+import type { WireSeverityCounts } from '../api/tocsin/window/window-schema.ts'
 import type { WireAlert } from '../api/v2/schema.ts'
 import { ApiClient } from './api/client.ts'
 import { Connection } from './api/connection.ts'
@@ -47,6 +48,10 @@ export interface ViewAlerts {
   readonly active: readonly WireAlert[]
   /** The number of active alerts. It is greater than that of `active` if the server has not sent all of them. */
   readonly count: number
+  /** The number of active alerts that no one has acknowledged, including those that the server has not sent. */
+  readonly unanswered?: WireSeverityCounts | undefined
+  /** Whether the filter has a fault, so that it may miss alerts. */
+  readonly isFaulty?: boolean
   /** Whether the server has sent only some of its alerts. */
   readonly isWindow: boolean
   /** All alerts of the response. */
@@ -56,13 +61,6 @@ export interface ViewAlerts {
 /** @param root URL of the folder that contains the page, with a trailing slash */
 export function createServices(root: URL): Services {
   const clock = new PageClock()
-  const connection = new Connection(clock)
-  const client: ApiClient = new ApiClient({
-    root,
-    clock,
-    onOutcome: (outcome) => connection.requestEnded(outcome),
-    csrfToken: () => currentCsrfToken(client, queries),
-  })
   const queries = new QueryClient({
     defaultOptions: {
       // LiveUpdates decides when to refetch data. Until then the page keeps the old data, even while the server is
@@ -75,6 +73,13 @@ export function createServices(root: URL): Services {
       },
       mutations: { networkMode: 'always' },
     },
+  })
+  const connection = new Connection(clock, queries)
+  const client: ApiClient = new ApiClient({
+    root,
+    clock,
+    onOutcome: (outcome) => connection.requestEnded(outcome),
+    csrfToken: () => currentCsrfToken(client, queries),
   })
   return {
     clock,

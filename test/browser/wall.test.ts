@@ -132,3 +132,38 @@ test('a title has its room before a summary does', async () => {
   })
   expect(lines).toEqual(['whole'])
 })
+
+test('beside a long title, a summary breaks only between its words', async () => {
+  const summary = 'PersistentVolume data-postgres-0 is filling up.'
+  const labels = { alertname: 'KubePersistentVolumeFillingUp', instance: 'orders-primary.storage.example.org', a: 'b' }
+  await fixture.fire({ labels: { ...labels, severity: 'warning' }, annotations: { summary } })
+  await using opened = await fixture.open('/wall?filter={a="b"}', wide)
+  const broken = await opened.page.getByText(summary).evaluate((element) => {
+    const range = document.createRange()
+    const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT)
+    const words: string[] = []
+    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+      for (const { 0: word, index } of (node.textContent ?? '').matchAll(/\S+/g)) {
+        range.setStart(node, index)
+        range.setEnd(node, index + word.length)
+        const { height, right } = range.getBoundingClientRect()
+        const isCut = right > element.getBoundingClientRect().right
+        if (isCut || height > (range.getClientRects()[0]?.height ?? 0)) words.push(word)
+      }
+    }
+    return words
+  })
+  expect(broken).toEqual([])
+})
+
+test('in a storm of newer warnings, the critical groups come first in any order', async () => {
+  await using storm = await pageFixture({ configuration })
+  await storm.fire(
+    ...Array.from({ length: 5400 }, (_, index) => ({ labels: { alertname: `Lag${index}`, severity: 'warning' } })),
+    { labels: { alertname: 'ZoneDown', severity: 'critical' }, age: 30 },
+  )
+  for (const order of ['newest', 'name']) {
+    await using opened = await storm.open(`/wall?order=${order}`, wide)
+    await expect.poll(() => opened.page.getByRole('listitem').first().innerText()).toContain('ZoneDown')
+  }
+})

@@ -44,6 +44,11 @@ export const requirements: readonly Requirement[] = [
     isMet: () => findBrowser() !== undefined,
   },
   {
+    tag: 'nginx',
+    description: 'nginx at /usr/sbin/nginx: install the package nginx',
+    isMet: () => succeeds('/usr/sbin/nginx', '-v'),
+  },
+  {
     tag: 'linux',
     description: 'Linux, for /proc and for more addresses on loopback',
     isMet: () => process.platform === 'linux',

@@ -173,7 +173,7 @@ export class ApiClient {
     if ([502, 503, 504].includes(response.status) && !isJson(response)) {
       throw new ApiError('unreachable', response.status, t`The server is not reachable (${response.status}).`)
     }
-    if (!response.ok) throw new ApiError('refused', response.status, errorMessage(text, response.status))
+    if (!response.ok) throw new ApiError('refused', response.status, errorMessage(isPage ? '' : text, response.status))
     if (text.trim() === '') return undefined as T // the caller knows which paths have empty responses
     return JSON.parse(text) as T // the page and the server have the same version, so their types agree
   }

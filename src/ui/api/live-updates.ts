@@ -1,6 +1,6 @@
 // Keeps the page's queries up to date. The server's event stream reports what has changed, and LiveUpdates refetches
-// the affected queries. It also refetches all queries at intervals. It refetches nothing while the user edits a
-// silence.
+// the affected queries. It also refetches all queries at intervals. While the user edits a silence, it only
+// checks that the server still responds, and repeats the reads that have failed.
 
 import type { Query, QueryClient } from '@tanstack/react-query'
 import type { WireChange, WireGroups } from '../../api/tocsin/schema.ts'
@@ -8,7 +8,7 @@ import type { Duration } from '../../model/time/instant.ts'
 import type { PageClock } from '../page-clock.ts'
 import { type ApiClient, TimeoutError } from './client.ts'
 import type { Connection } from './connection.ts'
-import { type QueryName, queryNames } from './query-names.ts'
+import { isLiveQuery, type QueryName, queryNames } from './query-names.ts'
 
 /**
  * The minimum pause between two refreshes. After a slow refresh, the pause is as long as the refresh, to spare a slow
@@ -35,6 +35,8 @@ const hiddenPollInterval: Duration = 60_000
  */
 const reconnectDelay: Duration = 10_000
 
+const ageCheckInterval: Duration = 1_000
+
 export class LiveUpdates {
   readonly #clock: PageClock
   readonly #client: ApiClient
@@ -59,7 +61,7 @@ export class LiveUpdates {
 
   /** Starts the updates. Returns a function that stops them. */
   start(): () => void {
-    this.#cleanups.push(this.#openStreamWhenLoaded(), this.#startPolling())
+    this.#cleanups.push(this.#openStreamWhenLoaded(), this.#startPolling(), this.#startCheckingAges())
     const onVisibilityChange = (): void => {
       // A browser allows only a few connections per server, so a hidden tab does not hold one.
       if (document.hidden) this.#closeStream('polling')
@@ -85,7 +87,6 @@ export class LiveUpdates {
    */
   pause(): () => void {
     this.#pauses++
-    this.#connection.setHungQuery(false)
     let isResumed = false
     return () => {
       if (isResumed) return
@@ -98,6 +99,16 @@ export class LiveUpdates {
   /** Refetches all queries. Also opens the event stream if it is not open, unless the tab is hidden. */
   refreshNow(): void {
     if (this.#events?.readyState !== EventSource.OPEN && !document.hidden) this.#openStream()
+    this.#refreshAll()
+  }
+
+  #refreshAll(): void {
+    const isPaused = this.#pauses > 0
+    // The identity is cheap to read, and does not change the form.
+    const predicate = (query: Query): boolean =>
+      (isPaused && query.queryKey[0] === ('identity' satisfies QueryName)) ||
+      ((isPaused || !isLiveQuery(query)) && this.#connection.hasFailed(query))
+    void this.#queries.refetchQueries({ type: 'active', predicate }, { cancelRefetch: false })
     this.#invalidate(queryNames)
   }
 
@@ -125,7 +136,10 @@ export class LiveUpdates {
     if (shown !== undefined) url.searchParams.set('after', shown.cursor)
     const events = new EventSource(url)
     this.#events = events
-    events.addEventListener('open', () => this.#connection.setMode('live'))
+    events.addEventListener('open', () => {
+      this.#connection.setMode('live')
+      if (this.#connection.state.value.problem !== undefined) this.#refreshAll()
+    })
     events.addEventListener('change', ({ data, lastEventId }) => {
       this.#lastChange = lastEventId
       this.#onChange(JSON.parse(data) as WireChange) // the server sends a WireChange
@@ -179,19 +193,25 @@ export class LiveUpdates {
     const names = [...this.#outdated]
     this.#outdated.clear()
     const start = this.#clock.elapsed()
+    const wasDown = this.#haveGroupsFailed()
     await Promise.all(names.map((name) => this.#queries.invalidateQueries({ queryKey: [name] })))
+    // The other queries have probably failed or recovered too, and should not wait for the next poll to find out.
+    if (wasDown !== this.#haveGroupsFailed()) this.#refreshAll()
     // With many alerts, all pages share one response for some seconds. It may be older than the last change.
     const isBehind = this.#hasOldGroups()
     if (isBehind) this.#outdated.add('groups')
     const isStorm = isBehind && this.#queries.getQueryData<WireGroups>(['groups'])?.window !== undefined
     const hung = queryNames.filter((name) => this.#shown(name).some(({ state }) => state.error instanceof TimeoutError))
     for (const name of hung) this.#outdated.add(name)
-    this.#connection.setHungQuery(hung.length > 0 && this.#pauses === 0)
     const duration = hung.length > 0 ? 0 : this.#clock.elapsed() - start
     this.#clock.after(Math.max(isStorm ? stormPause : minPause, duration), () => {
       this.#isRefreshing = false
       void this.#refresh()
     })
+  }
+
+  #haveGroupsFailed(): boolean {
+    return this.#shown('groups').some((query) => this.#connection.hasFailed(query))
   }
 
   #hasOldGroups(): boolean {
@@ -205,12 +225,19 @@ export class LiveUpdates {
   }
 
   #startPolling(): () => void {
-    let sinceLastPoll: Duration = 0
+    // Counting the ticks would not do, because a browser may run a hidden tab's timers only once a minute.
+    let lastPoll = this.#clock.elapsed()
     return this.#clock.every(pollInterval, () => {
-      sinceLastPoll += pollInterval
-      if (document.hidden && sinceLastPoll < hiddenPollInterval) return
-      sinceLastPoll = 0
-      this.#invalidate(queryNames)
+      if (document.hidden && this.#clock.elapsed() - lastPoll < hiddenPollInterval - pollInterval / 2) return
+      lastPoll = this.#clock.elapsed()
+      this.#refreshAll()
+    })
+  }
+
+  #startCheckingAges(): () => void {
+    return this.#clock.every(ageCheckInterval, () => {
+      const visibility = document.hidden ? 'hidden' : 'visible'
+      this.#connection.checkAges(this.#pauses > 0 ? 'paused' : visibility)
     })
   }
 }

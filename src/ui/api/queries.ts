@@ -78,7 +78,9 @@ export function useGroupsWindow(parameters: string | undefined, options: GroupsO
   const first = useGroups(options)
   const isOther = first.data?.window !== undefined && parameters !== undefined
   const other = useGroupsQuery({ ...options, queryKey: [parameters], parameters: parameters ?? '', isEnabled: isOther })
-  const { data, isError } = isOther ? other : first
+  const { data, isFetched } = isOther ? other : first
+  // The query's own `isError` is false during each retry.
+  const isError = data === undefined && isFetched
   const [previous, setPrevious] = useState(data)
   if (data !== undefined && data !== previous) setPrevious(data)
   return { data: data ?? (isError ? undefined : previous), isError }
@@ -195,6 +197,7 @@ export function useHistorySummary(matchers: readonly Matcher[], receiver = '') {
     queryFn: ({ signal }) =>
       client.request<WireHistorySummary>(`api/tocsin/v1/history/summary?${parameters}`, { signal }),
     refetchInterval: minute,
+    staleTime: minute,
     placeholderData: (previous) => previous,
   })
 }
@@ -209,8 +212,10 @@ export function useStatus() {
 }
 
 /** The receivers, with the last success and failure of each integration. */
-export function useReceiverRecords() {
-  return useResource<readonly WireReceiverRecord[]>('receiver-records', 'api/tocsin/v1/receivers')
+export function useReceiverRecords({ isEnabled = true } = {}) {
+  return useResource<readonly WireReceiverRecord[]>('receiver-records', 'api/tocsin/v1/receivers', {
+    enabled: isEnabled,
+  })
 }
 
 /** The notifications that were refused permanently, newest first. */
@@ -240,12 +245,18 @@ const heartbeatPollInterval: Duration = 10 * second
 export function useHeartbeats() {
   const { data } = useOperation()
   const hasHeartbeats = data?.heartbeats !== undefined || data?.outboundHeartbeat !== undefined
-  return useResource<Operation>('operation', 'api/tocsin/v1/operation', hasHeartbeats && heartbeatPollInterval)
+  return useResource<Operation>('operation', 'api/tocsin/v1/operation', {
+    refetchInterval: hasHeartbeats && heartbeatPollInterval,
+  })
 }
 
-function useResource<T>(name: QueryName, path: string, refetchInterval: Duration | false = false) {
+function useResource<T>(
+  name: QueryName,
+  path: string,
+  options: { refetchInterval?: Duration | false; enabled?: boolean } = {},
+) {
   const { client } = useServices()
-  return useQuery({ queryKey: [name], queryFn: ({ signal }) => client.readLive<T>(path, signal), refetchInterval })
+  return useQuery({ queryKey: [name], queryFn: ({ signal }) => client.readLive<T>(path, signal), ...options })
 }
 
 /**

@@ -130,3 +130,16 @@ test('a receiver also has the alerts that have reached it as a step', async () =
   expect(contentOf(window)).toEqual(['New 1 of 1', 'Many0 1 of 1'])
   expect(Object.values(window.groups[1]?.furtherReceivers ?? {})).toEqual([['db']])
 })
+
+test.each([
+  ['newest', ['New', 'Old', 'Warned', 'Many2']],
+  ['oldest', ['Old', 'New', 'Many0']],
+  ['name', ['New', 'Old', 'Many0']],
+])(
+  'with critical_first, a window in the order %s has the critical groups and the first others',
+  async (order, names) => {
+    const { get } = await withManyAlerts()
+    const { alerts } = await get(`window=5&group_by=alertname&order=${order}&critical_first=true`)
+    expect(new Set(alerts.map(({ labels }) => labels.alertname))).toEqual(new Set(names))
+  },
+)

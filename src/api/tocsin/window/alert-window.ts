@@ -134,7 +134,7 @@ async function takeFirst<T extends { readonly section: Section }>(
   let size = 0
   for (const item of await smallest(all, {
     count: window.size,
-    compare: (a, b) => a.section.compare(b.section, window.order),
+    compare: (a, b) => a.section.compare(b.section, window),
     budget,
   })) {
     if (size >= window.size) break

@@ -5,7 +5,7 @@ import { compareAlerts } from '../../../model/alert.ts'
 import { levelOf } from '../../../model/severity.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { Classification } from '../../read-model/alert-classifier.ts'
-import type { Order } from './window-request.ts'
+import type { Order, WindowRequest } from './window-request.ts'
 import type { WireGroupWindow } from './window-schema.ts'
 
 /** A group of a route, or the alerts that have the same values of labels which the user has chosen. */
@@ -43,7 +43,10 @@ export class Section {
   }
 
   /** Negative if the page shows this section before the other. */
-  compare(other: Section, order: Order): number {
+  compare(other: Section, { order, isCriticalFirst }: Pick<WindowRequest, 'order' | 'isCriticalFirst'>): number {
+    const isCritical = this.#severities.critical > 0
+    const isOtherCritical = other.#severities.critical > 0
+    if (isCriticalFirst && isCritical !== isOtherCritical) return isCritical ? -1 : 1
     switch (order) {
       case 'severity':
         return this.#worst - other.#worst || other.#newest - this.#newest

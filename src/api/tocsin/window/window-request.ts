@@ -25,6 +25,8 @@ export interface WindowRequest {
   /** Whether alerts of groups that a time interval mutes are listed. */
   readonly listsMuted: boolean
   readonly order: Order
+  /** Whether groups with a critical alert come before all others, whatever the order. */
+  readonly isCriticalFirst: boolean
   /** The labels by which the client groups the alerts. Undefined if it shows the groups of the routes. */
   readonly groupBy: readonly string[] | undefined
   readonly countsLabels: boolean
@@ -50,6 +52,7 @@ export const windowParameters = {
   ),
   muted: w.flag('Whether to include alerts that a time interval mutes.'),
   order: w.optional(w.text, 'What comes first: `severity`, `newest`, `oldest` or `name`. By default, `severity`.'),
+  critical_first: w.optional(w.text, 'With `true`, groups with a critical alert come first in any order.'),
   group_by: w.optional(
     w.text,
     'Up to 64 label names, separated by commas. The window is chosen as if the alerts were grouped by them.',
@@ -80,6 +83,7 @@ export async function parseWindow(
       search: textSearch(query.search ?? ''),
       listsMuted: query.muted,
       order: orders.find((order) => order === query.order) ?? 'severity',
+      isCriticalFirst: query.critical_first === 'true',
       groupBy,
       countsLabels: query.labels === 'true',
       expanded: new Set(query.expand),

@@ -1,11 +1,13 @@
-// Shows the number of active alerts in the title of the browser's tab, and their worst severity in its icon.
+// Shows the number of active alerts in the title of the browser's tab, and their worst severity in its icon. Both
+// have a question mark while the number is not known.
 
 import { useEffect, useMemo } from 'react'
 import { severities, severityOf } from '../../alerts/severity.ts'
 import { unsuppressedAlerts } from '../../alerts/unsuppressed-alerts.ts'
 import { useGroups } from '../../api/queries.ts'
+import { useIsCurrent } from '../../api/use-is-current.ts'
 import { useObservable } from '../../observable.ts'
-import { useServices } from '../../services.tsx'
+import { useServices, type ViewAlerts } from '../../services.tsx'
 import { tabIcon } from './tab-icon.ts'
 import { useDesktopNotifications } from './use-desktop-notifications.ts'
 
@@ -13,7 +15,7 @@ export function TabStatus() {
   const { pageName, viewAlerts } = useServices()
   const name = useObservable(pageName)
   const { data } = useGroups()
-  const unfiltered = useMemo(() => {
+  const unfiltered = useMemo((): ViewAlerts | undefined => {
     if (data === undefined) return undefined
     const active = unsuppressedAlerts(data)
     return {
@@ -27,21 +29,24 @@ export function TabStatus() {
   useDesktopNotifications(alerts)
 
   const active = alerts?.active
+  const unanswered = alerts?.unanswered
   const count = alerts?.count ?? 0
-  const title = `${count > 0 ? `(${count}) ` : ''}${name} · Tocsin`
+  const isKnown = useIsCurrent() && !(alerts?.isFaulty && count === 0)
+  const badge = `${count > 0 ? count : ''}${isKnown ? '' : '?'}`
+  const title = `${badge === '' ? '' : `(${badge}) `}${name} · Tocsin`
   useEffect(() => {
     document.title = title
   }, [title])
 
   const worst = useMemo(() => {
     const present = new Set(active?.map(({ labels }) => severityOf(labels)))
-    return severities.find((severity) => present.has(severity))
-  }, [active])
+    return severities.find((severity) => present.has(severity) || (unanswered?.[severity] ?? 0) > 0)
+  }, [active, unanswered])
   const text = count === 0 ? '' : String(Math.min(count, 99))
   useEffect(() => {
     const link = document.querySelector<HTMLLinkElement>('link[rel=icon]')
-    const icon = tabIcon(worst, text)
+    const icon = isKnown ? tabIcon(worst, text) : tabIcon(worst ?? 'other', '?')
     if (link !== null && icon !== undefined) link.href = icon
-  }, [worst, text])
+  }, [worst, text, isKnown])
   return null
 }

@@ -2,6 +2,7 @@
 // of this page.
 
 import { useEffect } from 'react'
+import type { WireSeverityCounts } from '../../../api/tocsin/window/window-schema.ts'
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import { useServices } from '../../services.tsx'
 
@@ -10,20 +11,27 @@ interface LoadedAlerts {
   readonly selection: string
   readonly active: readonly WireAlert[]
   readonly counts: { readonly active: number }
+  readonly unanswered: WireSeverityCounts
   /** All alerts of the latest response. Undefined before the first response. */
   readonly received: readonly WireAlert[] | undefined
 }
 
-/** @param viewName undefined if the page shows no named view */
-export function useViewAlerts({ active, counts, received, selection }: LoadedAlerts, viewName?: string): void {
+/**
+ * @param isFaulty whether the filter has a fault
+ * @param viewName undefined if the page shows no named view
+ */
+export function useViewAlerts(alerts: LoadedAlerts, isFaulty: boolean, viewName?: string): void {
+  const { active, counts, unanswered, received, selection } = alerts
   const { viewAlerts } = useServices()
   const count = counts.active
   useEffect(
     () =>
       viewAlerts.set(
-        received === undefined ? undefined : { active, count, all: received, isWindow: selection !== '', viewName },
+        received === undefined
+          ? undefined
+          : { active, count, unanswered, isFaulty, all: received, isWindow: selection !== '', viewName },
       ),
-    [viewAlerts, active, count, received, selection, viewName],
+    [viewAlerts, active, count, unanswered, isFaulty, received, selection, viewName],
   )
   useEffect(() => () => viewAlerts.set(undefined), [viewAlerts])
 }

@@ -66,6 +66,10 @@ function OtherGroups({ own }: { readonly own: readonly string[] }) {
     const names = new Set(open.map(({ alert }) => labelOf(alert.labels, 'alertname')))
     return [...names].filter((name) => !isHeartbeatName(name)).length
   }, [data, own])
+  // The server may have left out further unanswered groups.
+  const { groups = 0, regrouped = {} } = data?.window ?? {}
+  if (count > 1 && groups > Object.keys(regrouped).length)
+    return <Link to="/alerts">{t`At least ${count} other groups are unanswered`}</Link>
   return (
     <Link to="/alerts">
       {count === 0

@@ -38,8 +38,9 @@ import { useAlertsViewModel } from './view-model/use-alerts-view-model.ts'
 import { useExpansion } from './view-model/use-expansion.ts'
 import { useSelection } from './view-model/use-selection.ts'
 import { useStableOrder } from './view-model/use-stable-order.ts'
-import { maxWindow, windowParameters } from './view-model/window-parameters.ts'
-import { useCurrentView } from './views/use-views.ts'
+import { isOtherWindow, maxWindow, windowParameters } from './view-model/window-parameters.ts'
+import { FilterNotice } from './views/filter-notice.tsx'
+import { useCurrentView, useFilterFaults } from './views/use-views.ts'
 
 const noStyles = {}
 
@@ -52,7 +53,8 @@ export function AlertsPage() {
   const { view, isLoading, change, setOpen } = control
   const viewKey = JSON.stringify(writeAlertsView({ ...view, open: [] }))
   const { expandedGroups, expandGroup, size, showMore } = useExpansion(viewKey)
-  const { data: ofView, isError } = useGroupsWindow(windowParameters(view, { size, expanded: expandedGroups }))
+  const parameters = windowParameters(view, { size, expanded: expandedGroups })
+  const { data: ofView, isError } = useGroupsWindow(parameters)
   const model = useAlertsViewModel(isLoading ? undefined : ofView, view)
   const currentView = useCurrentView(view)
   const { selected, ...selection } = useSelection()
@@ -71,7 +73,8 @@ export function AlertsPage() {
     isPinned,
     list,
   })
-  useViewAlerts(model, currentView?.name)
+  const faults = useFilterFaults(control, model.receivers)
+  useViewAlerts(model, faults.isFaulty, currentView?.name)
   const { columns, hidden, isCompact } = view
   const styles = useSharedViews().data?.labels ?? noStyles
   const common = useCommonLabels(data?.alerts)
@@ -145,14 +148,16 @@ export function AlertsPage() {
     const chip = chipOf(new Matcher(isExcluded ? '!=' : '=', name, value))
     change({ chips: addChip(view.chips, chip), open: [] })
   }
+  const isWaiting = !model.isLoaded || (rows.length === 0 && isOtherWindow(model.selection, parameters))
   return (
     <>
       <PageTitle isHidden>{currentView?.name ?? t`Alerts`}</PageTitle>
       <AlertsToolbar control={control} model={model} selected={selected} filterRef={filter} isPainted={isPainted} />
+      <FilterNotice faults={faults} />
       <NewAlertsPill order={order} onUpdate={update} />
-      {!model.isLoaded && <LoadingState isError={isError} />}
-      {data !== undefined && model.isLoaded && rows.length === 0 && (
-        <EmptyState data={data} control={control} model={model} />
+      {isWaiting && <LoadingState isError={isError} />}
+      {data !== undefined && !isWaiting && rows.length === 0 && (
+        <EmptyState data={data} control={control} model={model} faults={faults} />
       )}
       <div ref={list} className={card.ground}>
         {rows.length > 0 && (

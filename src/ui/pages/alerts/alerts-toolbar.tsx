@@ -22,6 +22,7 @@ import { useDebounced } from '../../use-debounced.ts'
 import classes from './alerts-toolbar.module.css'
 import { alertStates } from './alerts-view.ts'
 import { LabelPanel, Severities } from './overview/overview.tsx'
+import { ReceiverButton } from './receiver-button.tsx'
 import { silenceListSearch } from './view-model/listed-alerts.ts'
 import type { ViewControl } from './view-model/use-alerts-view.ts'
 import type { AlertsViewModel } from './view-model/use-alerts-view-model.ts'
@@ -84,11 +85,7 @@ export const AlertsToolbar = memo(function AlertsToolbar(props: AlertsToolbarPro
         onChange={(chips) => change({ chips, open: [] })}
         search={{ text: view.search, onChange: (search) => change({ search, open: [] }) }}
       >
-        {view.receiver !== '' && (
-          <Button variant="text" title={t`Show all receivers`} onClick={() => change({ receiver: '', open: [] })}>
-            {t`Receiver`}: {view.receiver.replace(/\\(?=\W)/g, '')} ×
-          </Button>
-        )}
+        <ReceiverButton view={view} onRemove={() => change({ receiver: '', open: [] })} />
         {view.chips.map((chip) => {
           const meant = chip.matcher && wildcardFor(chip.matcher, () => valuesOf(chip.matcher.name))
           const replace = () =>

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireGroups } from '../../../api/tocsin/schema.ts'
+import { useIsCurrent } from '../../api/use-is-current.ts'
 import { Button, buttonClass } from '../../components/button/button.tsx'
 import { CopyButton } from '../../components/button/copy-button.tsx'
 import { Age, ShortTime } from '../../components/time/times.tsx'
@@ -16,19 +17,36 @@ import classes from './empty-state.module.css'
 import { filterByState, filterEntries, uniqueAlerts } from './view-model/entries.ts'
 import type { ViewControl } from './view-model/use-alerts-view.ts'
 import type { AlertsViewModel } from './view-model/use-alerts-view-model.ts'
+import type { FilterFaults } from './views/filter-faults.ts'
+import { filterText } from './views/filter-text.ts'
 
 interface EmptyStateProps {
   readonly data: WireGroups
   readonly control: ViewControl
   readonly model: AlertsViewModel
+  readonly faults: FilterFaults
 }
 
-export function EmptyState({ data, control, model }: EmptyStateProps) {
+type ListProps = Pick<EmptyStateProps, 'control' | 'model'>
+
+export function EmptyState({ data, control, model, faults }: EmptyStateProps) {
   const { view } = control
-  if ((data.window?.matching ?? data.alerts.length) === 0) return <NoAlerts lastResolved={data.lastEnded} view={view} />
+  const isCurrent = useIsCurrent('operation')
+  const isNotReceiving = useIsNotReceiving()
+  if (!isCurrent) {
+    return (
+      <section className={classes.empty}>
+        <h2>{t`No current data`}</h2>
+        <p>{t`Alerts may be firing that are not shown here.`}</p>
+      </section>
+    )
+  }
+  if (faults.isFaulty) return <NoMatch title={t`Check the filter`} control={control} model={model} />
+  if ((data.window?.matching ?? data.alerts.length) === 0 && (faults.isValid || isNotReceiving))
+    return <NoAlerts lastResolved={data.lastEnded} view={view} />
   const isFiltered = view.chips.length > 0 || view.search + view.receiver !== ''
   if (isFiltered && alertStates.every((state) => model.counts[state] === 0))
-    return <NoMatch control={control} model={model} />
+    return <NoMatch title={t`No matching alerts`} control={control} model={model} />
   return <NoneInState control={control} model={model} />
 }
 
@@ -46,6 +64,7 @@ function NoAlerts({ lastResolved, view }: { readonly lastResolved: string | unde
   return (
     <section className={classes.empty}>
       <h2>{t`All quiet`}</h2>
+      <AppliedFilter view={view} />
       <SilenceSearched view={view} />
       {lastResolved === undefined ? (
         <FirstAlert />
@@ -59,6 +78,11 @@ function NoAlerts({ lastResolved, view }: { readonly lastResolved: string | unde
       )}
     </section>
   )
+}
+
+function AppliedFilter({ view }: { readonly view: AlertsView }) {
+  const text = filterText(view)
+  return text !== '' && <p className="quiet">{text}</p>
 }
 
 /** Someone who searches for a healthy host may be about to reboot it. The form asks for the label of the text. */
@@ -88,7 +112,7 @@ function FirstAlert() {
 }
 
 /** Offers to remove each matcher, and shows how many alerts would match without it. */
-function NoMatch({ control: { view, change }, model }: Omit<EmptyStateProps, 'data'>) {
+function NoMatch({ title, control: { view, change }, model }: ListProps & { readonly title: string }) {
   const offers = view.chips.map((removed) => {
     const chips = view.chips.filter((chip) => chip !== removed)
     const matching = filterEntries(model.all, { ...view, matchers: matchersOf(chips) })
@@ -96,7 +120,8 @@ function NoMatch({ control: { view, change }, model }: Omit<EmptyStateProps, 'da
   })
   return (
     <section className={classes.empty}>
-      <h2>{t`No matching alerts`}</h2>
+      <h2>{title}</h2>
+      <AppliedFilter view={view} />
       <SilenceSearched view={view} />
       {view.receiver !== '' && (
         <p>
@@ -123,11 +148,12 @@ function NoMatch({ control: { view, change }, model }: Omit<EmptyStateProps, 'da
 }
 
 /** Says that no alert is in the chosen states, and offers to show the alerts in other states. */
-function NoneInState({ control: { view, change }, model }: Omit<EmptyStateProps, 'data'>) {
+function NoneInState({ control: { view, change }, model }: ListProps) {
   const others = alertStates.filter((state) => !view.states.has(state) && model.counts[state] > 0)
   return (
     <section className={classes.empty}>
       <h2>{view.states.has('active') ? t`No active alerts` : t`No alerts in these states`}</h2>
+      <AppliedFilter view={view} />
       {others.map((state) => (
         <p key={state}>
           <Button onClick={() => change({ states: view.states.union(new Set([state])) })}>

@@ -11,6 +11,7 @@ import { deleteSchedule, restoreSchedule } from '../../api/schedule-writes.ts'
 import { buttonClass } from '../../components/button/button.tsx'
 import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { FieldError } from '../../components/field/field-error.tsx'
+import { IfCurrent } from '../../components/frame/if-current.tsx'
 import { useMaySilence } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
@@ -29,9 +30,11 @@ export function ScheduleList() {
   return (
     <TitledCard title={t`Schedules`}>
       {data?.length === 0 && (
-        <p
-          className={`${cardRow} quiet`}
-        >{t`There are no schedules. A schedule repeats a silence, such as for a weekly maintenance window.`}</p>
+        <IfCurrent query="schedules" className={`${cardRow} quiet`}>
+          <p
+            className={`${cardRow} quiet`}
+          >{t`There are no schedules. A schedule repeats a silence, such as for a weekly maintenance window.`}</p>
+        </IfCurrent>
       )}
       {data?.map((schedule) => (
         <ScheduleLine key={schedule.id} schedule={schedule} />

@@ -7,6 +7,7 @@ import { useMemo, useRef, useState } from 'react'
 import { Matcher } from '../../../model/matchers/matcher.ts'
 import { ApiError } from '../../api/client.ts'
 import type { FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
+import { IfCurrent } from '../../components/frame/if-current.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import type { PickLabel } from '../../components/labels/label-button.tsx'
 import { useShortcuts } from '../../components/shortcuts/use-shortcuts.ts'
@@ -51,7 +52,11 @@ export function HistoryPage() {
       <HistoryOverview chips={view.chips} receiver={view.receiver} />
       {entries === undefined &&
         (error === null ? <p className="quiet">{t`Loading the history…`}</p> : <Failure error={error} />)}
-      {entries?.length === 0 && !hasOlder && <EmptyState view={view} onChange={change} />}
+      {entries?.length === 0 && !hasOlder && !history.isPrevious && (
+        <IfCurrent query="latest-history" className={classes.message}>
+          <EmptyState view={view} onChange={change} />
+        </IfCurrent>
+      )}
       {entries !== undefined && (
         <div className={classes.results} data-previous={history.isPrevious}>
           <HistoryList

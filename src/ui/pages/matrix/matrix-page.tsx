@@ -6,14 +6,20 @@ import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { useAllGroups } from '../../api/queries.ts'
 import { useViewAlerts } from '../../components/browser-tab/use-view-alerts.ts'
+import { Button } from '../../components/button/button.tsx'
 import { SelectField } from '../../components/field/select-field.tsx'
 import { FilterBar } from '../../components/filter-bar/filter-bar.tsx'
+import { IfCurrent } from '../../components/frame/if-current.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import type { SearchParams } from '../../url-search.ts'
-import { writeAlertsView } from '../alerts/alerts-view.ts'
+import { defaultStates, writeAlertsView } from '../alerts/alerts-view.ts'
+import { LoadingState } from '../alerts/loading-state.tsx'
+import { ReceiverButton } from '../alerts/receiver-button.tsx'
 import { useAlertsViewModel } from '../alerts/view-model/use-alerts-view-model.ts'
-import { useUrlView } from '../alerts/views/use-views.ts'
+import { FilterNotice } from '../alerts/views/filter-notice.tsx'
+import { statesText } from '../alerts/views/filter-text.ts'
+import { useFilterFaults, useUrlView } from '../alerts/views/use-views.ts'
 import { toMatrix } from './matrix.ts'
 import classes from './matrix-page.module.css'
 import { MatrixTable } from './matrix-table.tsx'
@@ -22,12 +28,13 @@ export function MatrixPage() {
   const search = useSearch({ strict: false }) as SearchParams // parseUrlSearch returns SearchParams
   const rows = search.rows?.at(-1) ?? 'instance'
   const columns = search.columns?.at(-1) ?? 'alertname'
-  const { view: inUrl, isLoading } = useUrlView()
+  const url = useUrlView()
   // On the Alerts page, to which the cells link, the parameter `columns` means something else.
-  const view = { ...inUrl, columns: [] }
-  const { data } = useAllGroups()
-  const model = useAlertsViewModel(isLoading ? undefined : data, view)
-  useViewAlerts(model)
+  const view = { ...url.view, columns: [] }
+  const { data, isFetched } = useAllGroups()
+  const model = useAlertsViewModel(url.isLoading ? undefined : data, view)
+  const faults = useFilterFaults(url, model.receivers)
+  useViewAlerts(model, faults.isFaulty)
   const matrix = useMemo(() => toMatrix(model.alerts, { rows, columns }), [model.alerts, rows, columns])
   const navigate = useNavigate()
   const change = (changed: Partial<{ view: typeof view; rows: string; columns: string }>): void => {
@@ -43,7 +50,20 @@ export function MatrixPage() {
         chips={view.chips}
         vocabulary={model.vocabulary}
         onChange={(chips) => change({ view: { ...view, chips } })}
-      />
+        search={{ text: view.search, onChange: (search) => change({ view: { ...view, search } }) }}
+      >
+        <ReceiverButton view={view} onRemove={() => change({ view: { ...view, receiver: '' } })} />
+        {statesText(view) !== '' && (
+          <Button
+            variant="text"
+            title={t`All active alerts`}
+            onClick={() => change({ view: { ...view, states: defaultStates } })}
+          >
+            {statesText(view)} ×
+          </Button>
+        )}
+      </FilterBar>
+      <FilterNotice faults={faults} />
       <div className={classes.labels}>
         <SelectField
           label={t`Rows`}
@@ -61,7 +81,12 @@ export function MatrixPage() {
           <span className="quiet">{t`Only the first ${matrix.columns.length} of ${matrix.columns.length + matrix.moreColumns} columns are shown.`}</span>
         )}
       </div>
-      {model.isLoaded && model.alerts.length === 0 && <p>{t`No matching alerts`}</p>}
+      {!model.isLoaded && <LoadingState isError={data === undefined && isFetched} />}
+      {model.isLoaded && model.alerts.length === 0 && (
+        <IfCurrent query="groups">
+          <p>{faults.isFaulty ? t`Check the filter` : t`No matching alerts`}</p>
+        </IfCurrent>
+      )}
       {model.alerts.length > 0 && <MatrixTable matrix={matrix} labels={{ rows, columns }} view={view} />}
     </>
   )

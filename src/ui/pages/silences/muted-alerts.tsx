@@ -31,6 +31,8 @@ export function MutedAlerts({ item }: { readonly item: SilenceItem }) {
     },
     // If the server has no history, this request always fails, and the page leaves this section out.
     retry: false,
+    // The live updates do not refetch it, so a later visit must not show this response.
+    gcTime: 0,
   })
   // An entry also has the alerts of its group that other silences have suppressed.
   const alerts = mutedAlerts(data?.entries ?? []).filter(({ labels }) => matchesLabels(item, labels))

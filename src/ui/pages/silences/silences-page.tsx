@@ -5,6 +5,7 @@ import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useDeferredValue, useMemo, useRef, useState } from 'react'
 import { useAllGroups, useSilences } from '../../api/queries.ts'
 import { Button } from '../../components/button/button.tsx'
+import { IfCurrent } from '../../components/frame/if-current.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { SelectionBar } from '../../components/selection-bar/selection-bar.tsx'
 import { useSelectedIds } from '../../components/selection-bar/use-selected-ids.ts'
@@ -86,7 +87,9 @@ export function SilencesPage() {
         <p className="quiet">{error === null ? t`Loading silences…` : t`The silences could not be loaded yet.`}</p>
       )}
       {items !== undefined && found.items.length + found.partialCount === 0 && (
-        <EmptyState view={view} counts={found.counts} onChange={change} />
+        <IfCurrent query="silences">
+          <EmptyState view={view} counts={found.counts} onChange={change} />
+        </IfCurrent>
       )}
       {found.partialCount > 0 && (
         <p>

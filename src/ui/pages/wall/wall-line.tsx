@@ -1,7 +1,9 @@
 // One group of alerts on the wall display: its labels, what is wrong, and for how long.
 
 import { t } from '@lingui/core/macro'
+import { Fragment } from 'react'
 import { type Duration, minute } from '../../../model/time/instant.ts'
+import { withBreaks } from '../../components/text/with-breaks.tsx'
 import { formatAgeInWords } from '../../components/time/format-time.ts'
 import { useNow } from '../../components/time/times.tsx'
 import { summaryOf } from '../../filter/labels.ts'
@@ -16,6 +18,9 @@ import type { WallTitle } from './wall-titles.ts'
 const newFor: Duration = 5 * minute
 
 const maxWholeWord = 24
+
+/** More than two lines can show. Each word becomes an element, so the rest is left out. */
+const maxSummaryLength = 500
 
 export function WallLine({ group, title }: { readonly group: DisplayGroup; readonly title: WallTitle }) {
   const { entries, worst } = group
@@ -48,7 +53,7 @@ export function WallLine({ group, title }: { readonly group: DisplayGroup; reado
           </span>
         )}
         {!isAcknowledged && taken > 0 && <span className={classes.acknowledged}>{`✓ ${taken}/${count} `}</span>}
-        {summary}
+        <WholeWords text={summary.slice(0, maxSummaryLength)} />
         {entries.some(({ alert }) => summaryOf(alert.annotations) !== summary) && ` ${moreText(count - 1)}`}
       </span>
       {now - newest < newFor ? <strong className={classes.new}>{t`new`}</strong> : <span />}
@@ -65,7 +70,7 @@ function WholeWords({ text }: { readonly text: string }) {
         {word}
       </span>
     ) : (
-      word
+      <Fragment key={index}>{withBreaks(word)}</Fragment>
     ),
   )
 }

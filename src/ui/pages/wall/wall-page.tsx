@@ -6,6 +6,7 @@ import { type CSSProperties, useMemo } from 'react'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import { severities } from '../../alerts/severity.ts'
 import { useGroupsWindow } from '../../api/queries.ts'
+import { useIsCurrent } from '../../api/use-is-current.ts'
 import { useViewAlerts } from '../../components/browser-tab/use-view-alerts.ts'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { formatTimeOfDay } from '../../components/time/format-time.ts'
@@ -17,8 +18,9 @@ import { useServices } from '../../services.tsx'
 import { alertStates } from '../alerts/alerts-view.ts'
 import { countUndelivered } from '../alerts/view-model/entries.ts'
 import { type AlertsViewModel, useAlertsViewModel } from '../alerts/view-model/use-alerts-view-model.ts'
-import { windowParameters, windowStep } from '../alerts/view-model/window-parameters.ts'
-import { useCurrentView, useUrlView } from '../alerts/views/use-views.ts'
+import { isOtherWindow, windowParameters, windowStep } from '../alerts/view-model/window-parameters.ts'
+import { filterText } from '../alerts/views/filter-text.ts'
+import { useCurrentView, useFilterFaults, useUrlView } from '../alerts/views/use-views.ts'
 import { useProblems } from '../status/use-problems.ts'
 import { useReloadAfterUpgrade } from './use-reload-after-upgrade.ts'
 import { useWakeLock } from './use-wake-lock.ts'
@@ -28,30 +30,39 @@ import { wallPage } from './wall-pages.ts'
 import { wallTitles } from './wall-titles.ts'
 import { WallWarning } from './wall-warning.tsx'
 
-/**
- * While nothing changes, other pages request the alerts only once a minute. The wall display does so more often, so
- * that it notices sooner when its alerts are out of date.
- */
+/** The wall display also polls by itself, so that its alerts do not wait for a slow request of another kind. */
 const refetchInterval: Duration = 15 * second
 
 export function WallPage() {
-  const { view: inUrl, isLoading } = useUrlView()
+  const url = useUrlView()
+  const { view: inUrl, isLoading } = url
   // A line has one name and one colour, so it counts only alerts that have both in common.
   const view = useMemo(
     () => ({ ...inUrl, groupBy: [...new Set(['alertname', ...(inUrl.groupBy ?? []), 'severity'])] }),
     [inUrl],
   )
-  const parameters = windowParameters(view, { size: windowStep, expanded: new Set() })
-  const { data } = useGroupsWindow(parameters, { refetchInterval })
-  const model = useAlertsViewModel(isLoading ? undefined : data, view)
-  useViewAlerts(model, useCurrentView(inUrl)?.name)
+  const parameters = windowParameters(view, { size: windowStep, expanded: new Set(), isCriticalFirst: true })
+  const { data, isError } = useGroupsWindow(parameters, { refetchInterval })
+  const isOther = data?.window !== undefined && isOtherWindow(data.parameters, parameters)
+  const model = useAlertsViewModel(isLoading || isOther ? undefined : data, view)
+  const faults = useFilterFaults(url, model.receivers)
+  const viewName = useCurrentView(inUrl)?.name
+  useViewAlerts(model, faults.isFaulty, viewName)
+  const filter = [viewName, filterText(view)].filter(Boolean).join(' · ')
   useReloadAfterUpgrade()
   const now = useNow()
   const { items, lines, number, count } = wallPage(model.groups, now)
   const titleOf = useMemo(() => wallTitles(model.groups), [model.groups])
   const problems = useProblems()
-  const emptyText = view.states.has('active') ? t`No active alerts` : t`No alerts in these states`
-  const isQuiet = problems.count === 0 && alertStates.every((state) => model.counts[state] === 0)
+  const isCurrent = useIsCurrent('operation', 'receiver-records', 'dead-letters', 'views')
+  const isQuiet =
+    isCurrent && faults.isValid && problems.count === 0 && alertStates.every((state) => model.counts[state] === 0)
+  const emptyText = (): string => {
+    if (!isCurrent) return t`No current data`
+    if (faults.isFaulty) return t`Check the filter`
+    if (isQuiet) return t`All quiet`
+    return view.states.has('active') ? t`No active alerts` : t`No alerts in these states`
+  }
   return (
     // A browser's translation replaces text nodes, and React fails when it later removes one.
     <div className={classes.wall} translate="no">
@@ -64,6 +75,12 @@ export function WallPage() {
         )}
         {count > 1 && <span className="quiet">{t`page ${number} of ${count}`}</span>}
         <TimeOfDay />
+        {filter !== '' && <p className={classes.filter}>{filter}</p>}
+        {faults.isFaulty && (
+          <p role="alert" className={classes.fault}>
+            {[...faults.unknownNames, ...faults.invalidMatchers].join(' ')}
+          </p>
+        )}
       </header>
       <div className={classes.lines}>
         <ul style={{ '--lines': lines } as CSSProperties}>
@@ -71,10 +88,14 @@ export function WallPage() {
             <WallLine key={group.id} group={group} title={titleOf(group)} />
           ))}
         </ul>
-        {!model.isLoaded && <p className="quiet">{t`Loading alerts`}</p>}
+        {!model.isLoaded && (
+          <p className="quiet">
+            {isError ? t`The alerts could not be loaded yet. The page keeps trying.` : t`Loading alerts`}
+          </p>
+        )}
         {model.isLoaded && items.length === 0 && (
           <p className={classes.empty} data-quiet={isQuiet}>
-            {isQuiet ? t`All quiet` : emptyText}
+            {emptyText()}
           </p>
         )}
       </div>

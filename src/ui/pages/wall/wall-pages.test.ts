@@ -25,6 +25,11 @@ test.each([
   expect(pageOf(count, { elapsed })).toEqual(expected)
 })
 
+test('critical items come first on a single page too', () => {
+  const groups = [{ worst: 'info' }, { worst: 'warning' }, { worst: 'critical' }] as const
+  expect(wallPage(groups, 0).items.map(({ worst }) => worst)).toEqual(['critical', 'info', 'warning'])
+})
+
 test('each item is on one page', () => {
   for (let length = 0; length < 100; length++) expect(allPages(length, 0).flat()).toEqual(itemsOf(length))
 })

@@ -28,22 +28,18 @@ export interface WallPage<Item> {
 }
 
 /**
- * Returns the page for the current time. Displays with the same items show the same page at the same time. If there are
- * several pages, each begins with the critical items, and the others take turns below them.
+ * Returns the page for the current time. Displays with the same items show the same page at the same time. Each page
+ * begins with the critical items, and the others take turns below them.
  */
 export function wallPage<Item extends { readonly worst: Severity }>(
   items: readonly Item[],
   now: Instant,
 ): WallPage<Item> {
-  if (items.length <= maxLines) return { items, lines: Math.max(minLines, items.length), number: 1, count: 1 }
-  const critical = divide(
-    items.filter(({ worst }) => worst === 'critical'),
-    maxCriticalLines,
-  )
-  const others = divide(
-    items.filter(({ worst }) => worst !== 'critical'),
-    Math.max(minOtherLines, maxLines - critical.size),
-  )
+  const { first = [], rest = [] } = Object.groupBy(items, ({ worst }) => (worst === 'critical' ? 'first' : 'rest'))
+  if (items.length <= maxLines)
+    return { items: [...first, ...rest], lines: Math.max(minLines, items.length), number: 1, count: 1 }
+  const critical = divide(first, maxCriticalLines)
+  const others = divide(rest, Math.max(minOtherLines, maxLines - critical.size))
   const count = Math.max(critical.count, others.count)
   const index = Math.floor(now / pageDuration) % count
   return {

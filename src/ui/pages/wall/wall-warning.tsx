@@ -2,13 +2,11 @@
 
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
-import { type Duration, minute } from '../../../model/time/instant.ts'
-import { ShortTime, useNow } from '../../components/time/times.tsx'
+import type { ConnectionProblem } from '../../api/connection.ts'
+import { ShortTime } from '../../components/time/times.tsx'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import classes from './wall-warning.module.css'
-
-const maxAge: Duration = minute
 
 interface WallWarningProps {
   /** The time of the last response, in RFC 3339 format. Undefined before the first one. */
@@ -17,12 +15,11 @@ interface WallWarningProps {
 
 export function WallWarning({ dataFrom }: WallWarningProps) {
   const { problem } = useObservable(useServices().connection.state)
-  const isOld = useNow() - Date.parse(dataFrom ?? '') > maxAge
   return (
     <div role="alert">
-      {(problem !== undefined || isOld) && (
+      {problem !== undefined && (
         <p className={classes.warning}>
-          <strong>{problem?.kind === 'signed out' ? t`Login expired` : t`No connection to the server`}</strong>{' '}
+          <strong>{causeOf(problem)}</strong>{' '}
           {dataFrom === undefined ? (
             t`No alerts have been loaded.`
           ) : (
@@ -34,4 +31,10 @@ export function WallWarning({ dataFrom }: WallWarningProps) {
       )}
     </div>
   )
+}
+
+function causeOf({ kind, affected }: ConnectionProblem): string {
+  if (kind === 'signed out') return t`Login expired`
+  if (affected !== 'all') return t`Some data is not up to date`
+  return kind === 'late' ? t`Updates are late.` : t`No connection to the server`
 }

@@ -127,7 +127,7 @@ export function filterEntries(
 }
 
 /** An invalid regular expression matches no receiver, as in Alertmanager. */
-function receiverRegexp(receiver: string): Regexp | undefined {
+export function receiverRegexp(receiver: string): Regexp | undefined {
   if (receiver === '') return undefined
   try {
     return new Regexp(receiver)

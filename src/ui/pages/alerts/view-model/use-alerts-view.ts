@@ -16,7 +16,7 @@ export interface ViewControl extends UrlView {
 }
 
 export function useAlertsView(): ViewControl {
-  const { view, isLoading } = useUrlView()
+  const { view, isLoading, missingView } = useUrlView()
   const navigate = useNavigate()
   const services = useServices()
   const change = useCallback(
@@ -32,5 +32,8 @@ export function useAlertsView(): ViewControl {
       void navigate({ to: '/alerts', search: writeAlertsView({ ...view, open }), replace: true, resetScroll: false }),
     [navigate, view],
   )
-  return useMemo(() => ({ view, isLoading, change, setOpen }), [view, isLoading, change, setOpen])
+  return useMemo(
+    () => ({ view, isLoading, missingView, change, setOpen }),
+    [view, isLoading, missingView, change, setOpen],
+  )
 }

@@ -4,11 +4,12 @@
 import { useSearch } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import type { WireView } from '../../../../api/tocsin/views-schema.ts'
-import { useSharedViews } from '../../../api/queries.ts'
+import { useReceiverRecords, useSharedViews } from '../../../api/queries.ts'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'
 import type { SearchParams } from '../../../url-search.ts'
 import { type AlertsView, readAlertsView } from '../alerts-view.ts'
+import { type FilterFaults, findFilterFaults } from './filter-faults.ts'
 import { findCurrentView, toAlertsView } from './named-view.ts'
 
 const none: readonly WireView[] = []
@@ -21,9 +22,9 @@ export interface Views {
 }
 
 export function useViews(): Views {
-  const { data, isPending } = useSharedViews()
+  const { data, isFetched } = useSharedViews()
   const own = useObservable(useServices().settings.views)
-  return { shared: data?.views ?? none, own, isLoading: isPending }
+  return { shared: data?.views ?? none, own, isLoading: !isFetched }
 }
 
 /** Returns the named view that shows the same as the page. */
@@ -36,6 +37,8 @@ export interface UrlView {
   readonly view: AlertsView
   /** Whether the URL refers to a view that is still being loaded. `view` then has only default values. */
   readonly isLoading: boolean
+  /** The view that the URL names, if it was not found. */
+  readonly missingView: string | undefined
 }
 
 /**
@@ -51,5 +54,19 @@ export function useUrlView(): UrlView {
     const fromUrl = readAlertsView(search)
     return named === undefined ? fromUrl : { ...toAlertsView(named), open: fromUrl.open }
   }, [search, named])
-  return { view, isLoading: name !== undefined && named === undefined && isLoading }
+  const isAbsent = name !== undefined && named === undefined
+  return { view, isLoading: isAbsent && isLoading, missingView: isAbsent && !isLoading ? name : undefined }
+}
+
+/**
+ * Checks the view in the URL.
+ * @param withAlerts the receivers that have alerts. They count even if a reload has just removed them
+ */
+export function useFilterFaults({ view, missingView }: UrlView, withAlerts: readonly string[]): FilterFaults {
+  const hasSharedViews = useSharedViews().data !== undefined
+  const { data } = useReceiverRecords({ isEnabled: view.receiver !== '' })
+  return useMemo(() => {
+    const receivers = data && [...data.map(({ name }) => name), ...withAlerts]
+    return findFilterFaults(view, { missingView, hasSharedViews, receivers })
+  }, [view, missingView, hasSharedViews, data, withAlerts])
 }

@@ -62,7 +62,10 @@ export const WireFinding = w.component('Finding', 'Why an alert is noise, and wh
   advice: w.about(w.text, 'Such as `for: +5m`. Empty if there is an objection.'),
   objection: w.optional(v.picklist(objections), 'Why the finding has no advice.'),
   culprits: w.optional(
-    w.object({ count: w.number, alerts: w.about(w.list(w.object({ ...WireNamedAlert.entries, notifications: w.number })), 'The worst three.') }),
+    w.object({
+      count: w.number,
+      alerts: w.about(w.list(w.object({ ...WireNamedAlert.entries, notifications: w.number })), 'The worst three, each with all notifications that have listed it.'),
+    }),
     'The alerts from which most of the noise comes.',
   ),
   rule: w.optional(w.text, 'The line for the alerting rule. If the rule has that key, add the two durations.'),

@@ -234,7 +234,7 @@ test('the report names the alerts that make the noise, and advises where that hi
   expect(found.alerts[0]?.alertname).toBe('SiteSlow')
   expect(findingOf('SiteSlow')).toMatchObject({
     advice: 'keep_firing_for: 10m',
-    culprits: { count: 1, alerts: [{ name: 'shop', notifications: 109 }] },
+    culprits: { count: 1, alerts: [{ name: 'shop', notifications: 220 }] },
     never: { count: 0 },
   })
   expect(findingOf('Mixed')).toMatchObject({ kind: 'flapping', culprits: { alerts: [{ name: 'restless' }] } })

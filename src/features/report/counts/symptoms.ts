@@ -21,7 +21,7 @@ type Symptom =
   | { readonly kind: 'standing'; readonly alerts: readonly LabelSet[] }
   | { readonly kind: 'silenced' }
 
-/** An alert that has a symptom, with the number of its cases, and of their notifications. */
+/** An alert that has a symptom, with the number of its cases. A diagnosis has the number of all its notifications. */
 export interface Culprit {
   readonly labels: LabelSet
   cases: number
@@ -83,6 +83,8 @@ export class Symptoms {
   readonly #firings = { all: 0, notified: 0, answered: 0, longest: 0, shortestAcknowledged: Number.POSITIVE_INFINITY }
   /** The number of notified firings, by fingerprint. */
   readonly #notifiedAlerts = new Map<string, number>()
+  /** The number of notifications that have listed each alert, by fingerprint. */
+  readonly #sent = new Map<string, number>()
   readonly #standing = { longest: 0, alerts: new Map<string, LabelSet>() }
   readonly #time = { firing: 0, silenced: 0, silencedAsRule: 0, first: Number.POSITIVE_INFINITY, last: 0 }
   readonly #groups = { all: 0, varying: new Set<string>() }
@@ -126,6 +128,11 @@ export class Symptoms {
     this.#shortLives.add(to - from)
   }
 
+  /** Notes that a notification has listed an alert, as firing or as resolved. */
+  addNotification({ fingerprint }: LabelSet): void {
+    this.#sent.set(fingerprint, (this.#sent.get(fingerprint) ?? 0) + 1)
+  }
+
   /** Notes that a notification was the first one of an alert. */
   addFirstNotification({ at, receiver, groupKey }: SentNotification, labels: LabelSet): void {
     let burst = this.#bursts.get(receiver)
@@ -147,9 +154,15 @@ export class Symptoms {
 
   /** The findings whose advice hides no alert come first. */
   diagnose(): readonly Diagnosis[] {
-    return [this.#flapping(), this.#scattered(), this.#stands(), this.#shortLived(), this.#silenced()].filter(
-      (each) => each !== undefined,
-    )
+    // The cases choose the culprits. A reader compares the number with all messages about the alert, including those of
+    // its first firing and its resolutions.
+    const withAllSent = (each: Culprit): Culprit => ({
+      ...each,
+      notifications: this.#sent.get(each.labels.fingerprint) ?? 0,
+    })
+    return [this.#flapping(), this.#scattered(), this.#stands(), this.#shortLived(), this.#silenced()]
+      .filter((each) => each !== undefined)
+      .map((each) => (each.culprits ? { ...each, culprits: each.culprits.map(withAllSent) } : each))
   }
 
   #flapping(): Diagnosis | undefined {

@@ -114,6 +114,7 @@ export class Tally implements ActivityListener {
       if (at >= from) receivers.add(receiver)
     }
     if (at < from) return
+    for (const labels of alerts) this.#alert(labels.get('alertname')).symptoms.addNotification(labels)
     const isCounted = (labels: LabelSet): boolean => matchAll(matchers, labels) && !this.#isHeartbeat(labels)
     for (const name of namesOf(causes.filter(isCounted))) this.#alert(name).caused++
     for (const labels of kind === 'group' ? added.filter(isCounted) : [])

@@ -7,6 +7,7 @@ import { targetLabel } from '../../../model/integration-name.ts'
 import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { useFirstRows } from '../../components/card/use-first-rows.tsx'
 import { ShortTime } from '../../components/time/times.tsx'
+import { moreText } from '../../i18n/terms.ts'
 import { HistoryLink } from './history-link.tsx'
 
 export function FailureList({ report }: { readonly report: WireReport }) {
@@ -35,7 +36,10 @@ export function FailureList({ report }: { readonly report: WireReport }) {
             )}{' '}
             <span className="quiet">{t`Failed attempts: ${attempts}. Accepted notifications: ${accepted}.`}</span>
           </summary>
-          <p>{missed.alerts.map(({ name }) => name).join('; ')}</p>
+          <p>
+            {missed.alerts.map(({ name }) => name).join('; ')}
+            {missed.count > missed.alerts.length && `; ${moreText(missed.count - missed.alerts.length)}`}
+          </p>
           <p className="quiet">
             <ShortTime at={lastAt} /> {lastError}{' '}
             <HistoryLink

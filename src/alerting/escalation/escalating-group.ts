@@ -2,7 +2,7 @@
 // due, and sets the timer for the next evaluation. It reads only the current state, so an extra one does no harm.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
-import { isSameStep } from '../../model/delivery-path.ts'
+import { directPath, isSameStep, keyOf } from '../../model/delivery-path.ts'
 import type { Requester } from '../../model/escalation.ts'
 import type { Notification } from '../../model/notification.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
@@ -286,7 +286,9 @@ export class EscalatingGroup {
     this.cancelTimer()
     const { group, waits, steps } = this
     const now = this.#sources.clock.now()
-    const { hasNewWait, hasEndedInhibition, changesAt } = yield* waits.observe(now, flushed)
+    const waitedSince = runningSince(waits.wait) ?? now
+    const { hasNewWait, hasEndedInhibition, changesAt, stopped } = yield* waits.observe(now, flushed)
+    yield* this.#reportStopped(stopped, { since: waitedSince, now })
     this.#stepTimes.reset()
     const since = runningSince(waits.wait) ?? Number.POSITIVE_INFINITY
     const { due = [], awaited = [] } = Object.groupBy(steps, ({ after }) => (since + after <= now ? 'due' : 'awaited'))
@@ -309,6 +311,26 @@ export class EscalatingGroup {
     if (group.route.muteTimeIntervals.length + group.route.activeTimeIntervals.length > 0)
       times.push(now - (now % minute) + minute)
     this.wake(Math.min(...times))
+  }
+
+  /**
+   * Says why the steps that these alerts were waiting for are not notified. No flush does: it reports only the route's
+   * receiver, and a short silence may be over by then.
+   */
+  *#reportStopped(alerts: readonly Alert[], { since, now }: Record<'since' | 'now', Instant>): Generator<void> {
+    const { bus, current } = this.#sources
+    const { route, key, labels } = this.group
+    if (alerts.length === 0 || !bus.hasListeners('escalation stopped')) return
+    const empty = snapshotOf({ route, key, labels, alerts: [] }, now)
+    for (const { id, from, receiver, after } of this.steps) {
+      const step = { groupKey: keyOf({ ...directPath(key), step: { from, id } }), receiver }
+      const dueAt = Math.max(now, since + after)
+      const waiting = alerts.filter((alert) => !this.waits.progressOf(alert)?.reached.some((each) => each.id === id))
+      current().pipeline.preview({ ...empty, alerts: waiting }, now, (reason, stopped) =>
+        bus.emit({ type: 'escalation stopped', ...step, dueAt, reason, alerts: stopped }),
+      )
+      yield
+    }
   }
 
   /**

@@ -46,6 +46,8 @@ interface Findings {
    * schedule an evaluation.
    */
   readonly changesAt: Instant
+  /** The firing alerts that were waiting at the last evaluation, and are suppressed now. */
+  readonly stopped: readonly Alert[]
 }
 
 export class GroupWaits {
@@ -130,6 +132,7 @@ export class GroupWaits {
     const unanswered = new Map<Fingerprint, Alert>()
     const inhibited = new Set<Fingerprint>()
     const found = new Set<Finding>()
+    const stopped: Alert[] = []
     let changesAt = Number.POSITIVE_INFINITY
     this.#wait = this.#wait === undefined ? this.#takeOverWait() : this.wait
     const alerts = [...this.#group.alerts]
@@ -142,9 +145,10 @@ export class GroupWaits {
       const broken = brokenInvariant(plan)
       if (broken !== undefined) this.#sources.bus.assert(false, broken)
       for (const planned of plan.alerts) {
+        const { alert, known, isUnanswered, isSuppressed } = planned
         const finding = this.#applyPlan(planned, now)
         if (finding === 'resolved') continue
-        const { alert, isUnanswered } = planned
+        if (isSuppressed && runningSince(known) !== undefined) stopped.push(alert)
         found.add(finding)
         if (finding === 'inhibited') inhibited.add(alert.labels.fingerprint)
         if (isUnanswered) unanswered.set(alert.labels.fingerprint, alert)
@@ -157,7 +161,7 @@ export class GroupWaits {
     for (const fingerprint of this.#progress.keys())
       if (!this.#group.has(fingerprint)) this.#progress.delete(fingerprint)
     this.#setWait(plan.wait)
-    return { hasNewWait: found.has('new wait'), hasEndedInhibition: found.has('inhibition ended'), changesAt }
+    return { hasNewWait: found.has('new wait'), hasEndedInhibition: found.has('inhibition ended'), changesAt, stopped }
   }
 
   /**

@@ -3,7 +3,13 @@
 import type { Alert } from '../../model/alert.ts'
 import { slowAfter } from '../../model/longest-waits.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import type { HistoryKind, HistoryPage, HistoryQuery, StoredEntry } from '../history/history-entry.ts'
+import {
+  type HistoryKind,
+  type HistoryPage,
+  type HistoryQuery,
+  noIntegrations,
+  type StoredEntry,
+} from '../history/history-entry.ts'
 import type { HistoryReader } from '../history/searchable-history.ts'
 import { findGaps, type Gap } from './history-gaps.ts'
 
@@ -58,7 +64,7 @@ export async function readEpisode(history: HistoryReader, question: Question): P
   const from = hasArrivedEnded ? end : start
   const query = { fingerprint, ...(from !== undefined && { from }), to: at + slowAfter, limit: 1000 }
   const pages = await Promise.all(decisionKinds.map((kinds) => readAll(history, { ...query, kinds })))
-  const decisions = pages.flatMap(({ entries }) => entries)
+  const decisions = pages.flatMap(({ entries }) => entries).filter(isDecision)
   const near = await findGaps(history, { from: from ?? at, to: at + slowAfter, explained: at, entries: decisions })
   const gaps = near.filter((gap) => (gap.from ?? at) <= at)
   const hasFired = start !== undefined || decisions.some((entry) => entry.at <= at && entry.isEnd !== true)
@@ -74,6 +80,11 @@ export async function readEpisode(history: HistoryReader, question: Question): P
     completeUntil: from === undefined || pages.some(({ next }) => next) ? 0 : Math.min(...gaps.map(startOfUncertainty)),
     mayLackAttempts: near.some(({ cause, to }) => cause === 'killed' && to > at),
   }
+}
+
+/** The configuration says which receivers have no integrations, and a step that was not yet due has decided nothing. */
+function isDecision({ kind, details }: StoredEntry): boolean {
+  return details?.reason !== noIntegrations && !(kind === 'alerts suppressed' && details?.dueAt !== undefined)
 }
 
 async function readAll(history: HistoryReader, query: HistoryQuery): Promise<HistoryPage> {

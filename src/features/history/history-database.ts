@@ -400,7 +400,7 @@ function wordsOf({ names, values }: TextPairs): string {
 function searchableText(receiver: string | undefined, details: WireHistoryDetails = {}): string {
   const { annotations = {}, error, comment, createdBy, author, matchers = [], silence, schedule, by = [] } = details
   const texts = [receiver, ...Object.values(annotations), error, comment, createdBy, ...matchers, silence, ...by]
-  const more = [author, schedule, details.replaces, details.replacedBy, details.rota]
+  const more = [author, schedule, details.replaces, details.replacedBy, details.rota, details.onCall]
   return [...texts, ...more].filter((text) => text !== undefined && text !== '').join('\n')
 }
 

@@ -20,6 +20,12 @@ export const sentByOther = 'sent by another member'
  */
 export const endedUnsent = { first: 'ended within group_wait', later: 'ended before it was sent' } as const
 
+/** The reason of a `notification unnecessary` if its alerts had resolved before, and were only resent. */
+export const endedEarlier = 'ended earlier'
+
+/** The reason of an `alerts suppressed` if its receiver has no integrations. */
+export const noIntegrations = 'no integrations'
+
 export type HistoryKind = WireHistoryEntry['kind']
 
 /** The kinds that say when the history is complete. They have an index of their own: see migrations.ts. */
@@ -137,6 +143,8 @@ export interface HistoryQuery extends ReceiverSelection {
   /** Words to search for. Each has to start a word of the entry, or to be in the labels of its alerts. */
   readonly text?: string
   readonly kinds?: readonly HistoryKind[]
+  /** Besides `kinds`, also selects the entries with a reason of `endedUnsent`. */
+  readonly hasUnsent?: boolean
   readonly groupKey?: string
   readonly integration?: string
   readonly from?: Instant

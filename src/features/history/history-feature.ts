@@ -63,7 +63,9 @@ export function historyFeature(needs: Needs): Contribution & { readonly reader: 
   const configText = (): string => writeSnapshot(coordinator.config)
   const isClustered = expectsOtherInstances(needs.options)
   const { hasPayloads } = file
-  const recorder = opened.use(new HistoryRecorder({ clock, bus, store, configText, hasPayloads }))
+  const recorder = opened.use(
+    new HistoryRecorder({ clock, bus, store, configText, hasPayloads, rotas: coordinator.rotas }),
+  )
   const { queue } = recorder
   queue.add(clock.now(), 'server started', isClustered ? { details: { isClustered } } : {})
   opened.defer(() => void queue.add(clock.now(), 'server stopped', {}))

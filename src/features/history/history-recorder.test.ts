@@ -37,7 +37,14 @@ function setUp({ lastId = 0 } = {}) {
     payloadOf: async () => undefined,
     [Symbol.asyncDispose]: async () => {},
   }
-  const recorder = new HistoryRecorder({ clock, bus, store, configText: () => '', hasPayloads: true })
+  const recorder = new HistoryRecorder({
+    clock,
+    bus,
+    store,
+    configText: () => '',
+    hasPayloads: true,
+    rotas: { dutyAt: () => undefined },
+  })
   const open = (groupKey: string): void => bus.emit({ type: 'group opened', groupKey, receiver: 'a', groups: 1 })
   const fire = (alertname: string, summary = ''): void => {
     const now = clock.now()

@@ -1,5 +1,6 @@
 // Listens to the event bus, and turns the events that are worth keeping into entries of the history.
 
+import type { RotaStore } from '../../alerting/rotas/rota-store.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { fallbackFor, isFromOutbox } from '../../model/delivery-path.ts'
 import type { EventOf } from '../../model/events/event.ts'
@@ -9,12 +10,16 @@ import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import { ExplainedAlerts } from './explained-alerts.ts'
 import {
   type EntryFields,
+  endedEarlier,
   endedUnsent,
   type HistoryAlert,
   type HistoryKind,
   maxEntrySpan,
+  noIntegrations,
+  type RecordedDetails,
   sentByOther,
   type TextPairs,
 } from './history-entry.ts'
@@ -39,6 +44,7 @@ export interface HistoryRecorderOptions extends HistoryQueueOptions {
   readonly configText: () => string
   /** Whether to record what is sent to the integrations. */
   readonly hasPayloads: boolean
+  readonly rotas: Pick<RotaStore, 'dutyAt'>
 }
 
 /**
@@ -77,6 +83,7 @@ export class HistoryRecorder implements AsyncDisposable {
   readonly #lastOfGroups = new Map<string, Map<string, LastEntry>>()
   /** The alerts whose expiry is recorded. An alert can leave several groups, and the store. */
   readonly #expired = new WeakSet<Alert>()
+  readonly #explained = new ExplainedAlerts()
   #lastConfigHash: number | undefined
 
   constructor(options: HistoryRecorderOptions) {
@@ -88,7 +95,8 @@ export class HistoryRecorder implements AsyncDisposable {
         this.#lastChanges.delete(alert.labels.fingerprint)
         this.#recordExpiry(alert)
       },
-      'resolved alerts removed': ({ alerts }) => {
+      'resolved alerts removed': ({ alerts, group }) => {
+        this.#explained.add(alerts, group)
         for (const alert of alerts) this.#recordExpiry(alert)
       },
       ...recordInterventions((kind, fields) => this.#record(kind, fields)),
@@ -117,6 +125,9 @@ export class HistoryRecorder implements AsyncDisposable {
       'fallback started': ({ type, receiver, fallback }) => this.#record(type, { receiver, details: { fallback } }),
       'fallback ended': ({ type, receiver, fallback }) => this.#record(type, { receiver, details: { fallback } }),
       'notification stopped': (event) => this.#notificationStopped(event),
+      'notification discarded': ({ notification }) => this.#discarded(notification),
+      'alerts ended unsent': (event) => this.#endedUnsent(event),
+      'escalation stopped': (event) => this.#escalationStopped(event),
       'notification attempted': (event) => this.#attempted(event),
       'notification sent': (event) => this.#sent(event),
       'remainder sent': (event) => this.#sent(event),
@@ -183,7 +194,8 @@ export class HistoryRecorder implements AsyncDisposable {
 
   #failed(event: EventOf<'notification failed'>): void {
     const { type, integration, groupKey, alerts, reason, lastError: error, attempts, refused, payload } = event
-    const details = { reason, error, attempts, ended: endedAmong(alerts), ...(!refused && { isReplaced: true }) }
+    const isReplaced = !refused || event.isTemporary
+    const details = { reason, error, attempts, ended: endedAmong(alerts), ...(isReplaced && { isReplaced }) }
     this.#recordWithPayload(
       type,
       { groupKey, alerts: referencesTo(alerts), ...integrationFields(integration), details },
@@ -225,8 +237,12 @@ export class HistoryRecorder implements AsyncDisposable {
     const isResolved = isResolvedAt(alert, now)
     const wasResolved = previous !== undefined && isResolvedAt(previous, now) && !this.#hasOutlastedDowntime(event)
     if (wasResolved) this.#recordExpiry(previous)
-    if (isResolved && (previous === undefined || previous.endsAt.at < Math.min(now, alert.startsAt.at))) {
-      const details = { startsAt: alert.startsAt.text, endsAt: alert.endsAt.text, hasArrivedEnded: true }
+    const hasArrivedEnded =
+      isResolved && (previous === undefined || previous.endsAt.at < Math.min(now, alert.startsAt.at))
+    if (previous === undefined || hasArrivedEnded || (wasResolved && !isResolved)) this.#explained.begun(event)
+    else this.#explained.continued(alert, previous)
+    if (hasArrivedEnded) {
+      const details = { startsAt: alert.startsAt.text, endsAt: alert.endsAt.text, hasArrivedEnded }
       this.queue.add(now, 'alert resolved', {
         alerts: [withLabels(alert)],
         annotations: textPairsOf(alert.annotations),
@@ -288,18 +304,16 @@ export class HistoryRecorder implements AsyncDisposable {
     isSentByOther,
     sender,
   }: EventOf<'notification stopped'>): void {
-    const { groupKey, receiver } = notification
-    const flush = { groupKey, receiver, flush: notification.flush, allEnded: new Set(endedAmong(notification.alerts)) }
+    if (isUnsent && integration !== undefined) {
+      const listed = new Set(alerts.map(({ fingerprint }) => fingerprint))
+      const ended = notification.alerts.filter(({ labels }) => listed.has(labels.fingerprint))
+      this.#endedUnsent({ notification, integration, alerts: ended })
+      return
+    }
+    const flush = flushOf(notification)
     if (reason === 'duplicate') {
       const fingerprints = alerts.map(({ fingerprint }) => fingerprint)
-      const ended =
-        isUnsent &&
-        endedUnsent[
-          notification.flush === 1 && notification.path.step === undefined && !isFromOutbox(notification.path)
-            ? 'first'
-            : 'later'
-        ]
-      const cause = ended || (isAcknowledged && 'acknowledged') || (isSentByOther && sentByOther)
+      const cause = (isAcknowledged && 'acknowledged') || (isSentByOther && sentByOther)
       const by = cause === sentByOther && sender !== undefined ? [sender] : []
       this.#recordFlush(flush, {
         kind: 'notification unnecessary',
@@ -309,11 +323,51 @@ export class HistoryRecorder implements AsyncDisposable {
       })
       return
     }
-    for (const [text, stopped] of Map.groupBy(alerts, ({ by }) => by.join('\n'))) {
-      const fingerprints = stopped.map(({ fingerprint }) => fingerprint)
-      const by = text === '' ? [] : text.split('\n')
-      this.#recordFlush(flush, { kind: 'alerts suppressed', fingerprints, details: { reason, by } })
-    }
+    const onCall = this.#onCallIn(notification.receiver)
+    for (const { by, fingerprints } of byCause(alerts))
+      this.#recordFlush(flush, { kind: 'alerts suppressed', fingerprints, details: { reason, by, ...onCall } })
+  }
+
+  #escalationStopped({ groupKey, receiver, dueAt, reason, alerts }: EventOf<'escalation stopped'>): void {
+    const details = { reason, dueAt: timestampOf(dueAt).text, ended: [], ...this.#onCallIn(receiver, dueAt) }
+    for (const { by, fingerprints } of byCause(alerts))
+      this.#record('alerts suppressed', {
+        groupKey,
+        receiver,
+        alerts: fingerprints.map((fingerprint) => ({ fingerprint })),
+        details: { ...details, by },
+      })
+  }
+
+  /** Alerts are suppressed before a rota picks its member, so the key of such an entry does not name the member. */
+  #onCallIn(receiver: string, at: Instant = this.#options.clock.now()): Pick<RecordedDetails, 'onCall'> {
+    const duty = this.#options.rotas.dutyAt(receiver, at)
+    return duty === undefined ? {} : { onCall: duty.receiver }
+  }
+
+  /** Records each alert once, because such a receiver often has very many, and they change between all flushes. */
+  #discarded(notification: Notification): void {
+    const { groupKey, receiver } = notification
+    const alerts = this.#explained.missing(notification.alerts, notification)
+    if (alerts.length === 0) return
+    this.#explained.add(alerts, notification)
+    const details = { reason: noIntegrations, by: [], ended: endedAmong(alerts) }
+    this.#record('alerts suppressed', { groupKey, receiver, alerts: referencesTo(alerts), details })
+  }
+
+  #endedUnsent({ notification, integration, alerts }: Omit<EventOf<'alerts ended unsent'>, 'type'>): void {
+    const { flush, path } = notification
+    const isFirst = flush === 1 && path.step === undefined && !isFromOutbox(path)
+    const unexplained = new Set(this.#explained.missing(alerts, notification))
+    const reasonOf = (alert: Alert): string =>
+      unexplained.has(alert) ? endedUnsent[isFirst ? 'first' : 'later'] : endedEarlier
+    for (const [reason, some] of Map.groupBy(alerts, reasonOf))
+      this.#recordFlush(flushOf(notification), {
+        kind: 'notification unnecessary',
+        integration,
+        fingerprints: some.map(({ labels }) => labels.fingerprint),
+        details: { reason, by: [] },
+      })
   }
 
   /** Records the outcome of a flush. Extends the entry of the previous flush if the outcome is the same. */
@@ -328,13 +382,13 @@ export class HistoryRecorder implements AsyncDisposable {
       readonly kind: HistoryKind
       readonly integration?: IntegrationRef | undefined
       readonly fingerprints: readonly Fingerprint[]
-      readonly details?: { readonly reason: string; readonly by: readonly string[] }
+      readonly details?: Pick<RecordedDetails, 'reason' | 'by' | 'onCall'>
     },
   ): void {
     const fields = integration === undefined ? { receiver } : integrationFields(integration)
     const ended = allEnded.size === 0 ? [] : fingerprints.filter((fingerprint) => allEnded.has(fingerprint))
     this.#recordRepeatable({
-      subject: [kind, ...Object.values(fields), details?.reason, ...(details?.by ?? [])].join('\n'),
+      subject: [kind, ...Object.values(fields), details?.reason, details?.onCall, ...(details?.by ?? [])].join('\n'),
       content: `${fingerprints} ${ended}`,
       position: flush,
       kind,
@@ -390,6 +444,20 @@ export class HistoryRecorder implements AsyncDisposable {
   #record(kind: HistoryKind, fields: EntryFields): QueuedEntry | undefined {
     return this.queue.add(this.#options.clock.now(), kind, fields)
   }
+}
+
+function flushOf({ groupKey, receiver, flush, alerts }: Notification): Flush {
+  return { groupKey, receiver, flush, allEnded: new Set(endedAmong(alerts)) }
+}
+
+/** Puts the alerts together that the same silences, alerts or time intervals suppress. */
+function byCause(
+  alerts: EventOf<'notification stopped'>['alerts'],
+): readonly { readonly by: readonly string[]; readonly fingerprints: readonly Fingerprint[] }[] {
+  return Array.from(Map.groupBy(alerts, ({ by }) => by.join('\n')).values(), (stopped) => ({
+    by: stopped[0]?.by ?? [],
+    fingerprints: stopped.map(({ fingerprint }) => fingerprint),
+  }))
 }
 
 function failuresOf(integration: IntegrationRef): string {

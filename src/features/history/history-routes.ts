@@ -77,8 +77,15 @@ const searchParameters = {
     'Words that start words of the entry, or that are in the labels of its alerts. Inside a word, at least three characters are found, if one of the newest 20,000 alerts has that word.',
   ),
   kind: w.repeated(v.picklist(historyKinds, `kind must be one of: ${historyKinds.join(', ')}`), 'A kind of entry.'),
+  unsent: w.optional(
+    v.picklist(['true', 'false'], 'must be true or false'),
+    'With `kind`, `true` also selects the entries `notification unnecessary` about alerts that resolved before they were sent.',
+  ),
   group_key: w.optional(w.text, 'The key of a group.'),
-  receiver: w.optional(w.text, 'The name of a receiver. For a rota, this includes its notifications to its members.'),
+  receiver: w.optional(
+    w.text,
+    'The name of a receiver. For a rota, this includes its notifications to its members. For a member, it includes what was suppressed during its shifts.',
+  ),
   integration: w.optional(w.text, 'An integration of the receiver, such as `webhook[0]`.'),
   from: timeParameter('The start of a time range, such as `2026-01-31T12:00:00Z`.'),
   to: timeParameter('The end of the time range.'),
@@ -203,6 +210,7 @@ async function search(
   const {
     filter: _,
     kind,
+    unsent,
     group_key,
     after_id,
     instance_of,
@@ -218,7 +226,7 @@ async function search(
     ...conditions,
     mayBeRota: mayBeRota(conditions.receiver, api),
     matchers: matchers.value.map(({ type, name, value }) => ({ type, name, value })),
-    ...(kind.length > 0 && { kinds: kind }),
+    ...(kind.length > 0 && { kinds: kind, hasUnsent: unsent === 'true' }),
     ...(group_key !== undefined && { groupKey: group_key }),
     ...(after_id !== undefined && { afterId: after_id }),
     ...(cursor && { before: cursor }),

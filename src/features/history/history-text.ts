@@ -3,7 +3,7 @@
 
 import { plural, t } from '#translate'
 import { targetLabel } from '../../model/integration-name.ts'
-import { endedUnsent, sentByOther } from './history-entry.ts'
+import { endedEarlier, endedUnsent, noIntegrations, sentByOther } from './history-entry.ts'
 import type { WireHistoryDetails, WireHistoryEntry } from './schema.ts'
 
 const reasons = new Map([
@@ -68,8 +68,9 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
     case 'group closed':
       return t`The group was closed, because all of its alerts had resolved.`
     case 'alerts suppressed':
-      return t`${receiver} was not notified: ${causeText(reason, (entry.byNames ?? by).join(', '))}.`
+      return suppressedText(entry, causeText(reason, (entry.byNames ?? by).join(', ')))
     case 'notification unnecessary':
+      if (reason === endedEarlier) return t`${target} was not notified, because the alerts had resolved earlier.`
       if (reason === endedUnsent.first)
         return t`${target} was not notified, because the alerts resolved before group_wait elapsed.`
       if (reason === endedUnsent.later)
@@ -148,6 +149,14 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
   }
 }
 
+function suppressedText({ receiver = '', dueAt, onCall }: Partial<WireHistoryEntry>, cause: string): string {
+  const text =
+    dueAt === undefined
+      ? t`${receiver} was not notified: ${cause}.`
+      : t`The escalation to ${receiver}, due at ${dueAt}, was stopped: ${cause}.`
+  return onCall === undefined ? text : t`${text} ${onCall} was on call.`
+}
+
 /** Says whose silence it was, and what has changed. */
 function changeText({ previous = {}, createdBy, startsAt = '', endsAt = '' }: Partial<WireHistoryEntry>): string {
   const changes = [
@@ -181,6 +190,7 @@ export function instanceText(name: string | undefined): string {
 export function causeText(reason: string, causes: string): string {
   if (reason === 'silenced') return t`silenced by ${causes}`
   if (reason === 'inhibited') return t`inhibited by the alert ${causes}`
+  if (reason === noIntegrations) return t`it has no integrations`
   if (reason === 'muted') return t`muted by the time interval ${causes}`
   return reason === 'inactive' ? t`outside the active time intervals ${causes}` : reason || t`suppressed`
 }

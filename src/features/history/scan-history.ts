@@ -3,13 +3,22 @@
 
 import type Database from 'better-sqlite3'
 import type { Instant } from '../../model/time/instant.ts'
-import type { HistoryPosition, HistoryScan, ScannedIds, ScannedPage } from './history-entry.ts'
+import {
+  type HistoryPosition,
+  type HistoryScan,
+  noIntegrations,
+  type ScannedIds,
+  type ScannedPage,
+} from './history-entry.ts'
 
 /** Searches and writes wait for one page at most. */
 const maxPage = { entries: 2 ** 13, alerts: 100_000 }
 
 const entries = 'entries e INDEXED BY entries_by_time'
 const inPage = '(e.at, e.id) > (:fromAt, :fromId) AND (e.at, e.id) <= (:toAt, :toId)'
+
+/** A receiver without integrations has no effect on any figure. */
+const isDiscarded = `kind = 'alerts suppressed' AND details ->> 'reason' IS '${noIntegrations}'`
 
 /** Returns the next entries after a position. A page may be empty although more follow. */
 export function scanHistory(database: Database.Database, { kinds, after, to }: HistoryScan): ScannedPage {
@@ -27,7 +36,7 @@ export function scanHistory(database: Database.Database, { kinds, after, to }: H
       ',"integration":', json_group_array(integration),
       ',"details":', json_group_array(iif(alert_count = 0 AND group_key IS NULL, details)), '}')
     FROM ${entries} LEFT JOIN entry_alerts sole ON sole.entry = iif(alert_count = 1, e.id)
-    WHERE ${inPage} AND kind IN (${kinds.map(() => '?')})`)
+    WHERE ${inPage} AND kind IN (${kinds.map(() => '?')}) AND NOT (${isDiscarded})`)
   return { columns: statement.pluck().get(...kinds, ...kinds, bounds(after, end)) ?? '', next }
 }
 

@@ -22,7 +22,10 @@ export const historyKinds = [
   'shift began',
   'group opened',
   'group closed',
-  /** A silence, an inhibition rule or a time interval has suppressed alerts of a notification. */
+  /**
+   * A silence, an inhibition rule or a time interval has suppressed alerts, or has stopped their escalation. Also if
+   * their receiver has no integrations.
+   */
   'alerts suppressed',
   /** An integration was not notified, because there was nothing new to notify it of. */
   'notification unnecessary',
@@ -79,14 +82,18 @@ const details = w.object({
   took: w.optional(w.number, 'How long the successful attempt took, or the first of the failed ones, in milliseconds.'),
   insteadOf: w.optional(w.text, "The replica of the cluster whose turn it was to notify first. Absent if it was this replica's turn."),
   isSentByOther: w.optional(w.boolean, 'Present if another replica of the cluster has notified. `by` has its name.'),
-  isReplaced: w.optional(w.boolean, 'Present if a notification has failed because a later flush has ended its retries. Its attempts have entries of their own.'),
+  isReplaced: w.optional(
+    w.boolean,
+    'Present if a notification has failed because a later flush has ended its retries, or because it had only one attempt. Its attempts have entries of their own.',
+  ),
   hasArrivedEnded: w.optional(w.boolean, 'Present if the server did not know a resolved alert as firing.'),
   isClustered: w.optional(w.boolean, 'Present if the server was started with peers or a cluster engine.'),
-  dueAt: w.optional(w.time, 'When the digest is due into which a notification went.'),
+  dueAt: w.optional(w.time, 'When the digest is due into which a notification went. Of suppressed alerts: when the escalation step that they were waiting for was due.'),
   fallback: w.optional(w.text, 'The fallback that has begun or ceased to stand in.'),
   escalatedFrom: w.optional(w.text, 'Of a notification by an escalation step: the receiver of the route.'),
   fallbackFor: w.optional(w.text, 'Of a notification to a fallback: the receiver for which it was meant.'),
   rota: w.optional(w.text, 'The rota in which a shift has begun.'),
+  onCall: w.optional(w.text, 'Of suppressed alerts whose `receiver` is a rota: the member who was on call.'),
   replacedBy: w.optional(w.text, 'Of an override: the member who replaces `receiver`.'),
   silence: w.optional(w.text, 'The id of a silence.'),
   matchers: w.optional(w.list(w.text)),

@@ -11,6 +11,7 @@ import { type Clock, processCpuTime } from '../../platform/event-loop/clock.ts'
 import { findLongerWords, labelQuery, wordQuery } from './full-text.ts'
 import {
   coverageKinds,
+  endedUnsent,
   type HistoryKind,
   type HistoryPage,
   type HistoryPosition,
@@ -138,6 +139,7 @@ function registerMatchers(database: Database.Database, matchers: readonly Matche
 
 function* fieldConditions({
   kinds,
+  hasUnsent,
   groupKey,
   receiver,
   mayBeRota,
@@ -147,7 +149,7 @@ function* fieldConditions({
   afterId,
 }: HistoryQuery): Generator<Condition> {
   if (afterId !== undefined) yield { sql: 'e.id > ?', values: [afterId] }
-  if (kinds !== undefined) yield { sql: `e.kind IN (${kinds.map(() => '?').join(', ')})`, values: kinds }
+  if (kinds !== undefined) yield hasUnsent ? either(oneOf('e.kind', kinds), unsentEntries) : oneOf('e.kind', kinds)
   if (groupKey !== undefined)
     yield { sql: 'e.group_key = (SELECT id FROM group_keys WHERE text = ?)', values: [groupKey] }
   if (receiver !== undefined) yield receiverCondition(receiver, mayBeRota)
@@ -156,9 +158,24 @@ function* fieldConditions({
   if (to !== undefined) yield { sql: 'e.at <= ?', values: [to] }
 }
 
-/** Selects the `entries e` of a receiver. Those of a rota have the member's name, and the rota in their key. */
+const unsentEntries: Condition = all([
+  oneOf('e.kind', ['notification unnecessary']),
+  oneOf("e.details ->> 'reason'", Object.values(endedUnsent)),
+])
+
+function oneOf(expression: string, values: readonly string[]): Condition {
+  return { sql: `${expression} IN (${values.map(() => '?').join(', ')})`, values }
+}
+
+/**
+ * Selects the `entries e` of a receiver. A rota's notifications have the member's name, and the rota in their key. Its
+ * suppressions have the rota's name, and the member in their details.
+ */
 export function receiverCondition(receiver: string, mayBeRota = false): Condition {
-  const own = { sql: 'e.receiver = ?', values: [receiver] }
+  const own = either(
+    { sql: 'e.receiver = ?', values: [receiver] },
+    { sql: "e.kind = 'alerts suppressed' AND e.details ->> 'onCall' = ?", values: [receiver] },
+  )
   const end = rotaKey(receiver)
   const sql = '(SELECT substr(text, -length(?)) FROM group_keys WHERE id = e.group_key) = ?'
   return mayBeRota ? either(own, { sql, values: [end, end] }) : own
@@ -229,7 +246,7 @@ interface Source {
 /** Returns the smallest source that an index can read in the order of time. */
 function sourceOf(
   database: Database.Database,
-  { fingerprint, groupKey, words, kinds }: PreparedQuery,
+  { fingerprint, groupKey, words, kinds, hasUnsent }: PreparedQuery,
   matchers: readonly Matcher[],
 ): Source {
   if (fingerprint !== undefined) return sourceOfAlert(fingerprint)
@@ -237,7 +254,7 @@ function sourceOf(
     const sql = 'SELECT at, id FROM entries WHERE group_key = (SELECT id FROM group_keys WHERE text = ?)'
     return { ...allEntries, positions: { sql, values: [groupKey] } }
   }
-  if (kinds?.every((kind) => coverageKinds.includes(kind))) return coverageEntries
+  if (!hasUnsent && kinds?.every((kind) => coverageKinds.includes(kind))) return coverageEntries
   const phrases = labelQuery(matchers)
   if (phrases !== undefined) return sourceWithLabels(database, phrases) ?? allEntries
   return words === undefined || matchers.length > 0 ? allEntries : sourceWithWords(database, words)

@@ -45,6 +45,15 @@ export type DeliveryEvent =
       readonly groupKey: string
       readonly alerts: readonly Alert[]
     }
+  | {
+      /** Emitted when alerts have ended before an integration without `send_resolved` got them, and others fire. */
+      readonly type: 'alerts ended unsent'
+      readonly integration: IntegrationRef
+      readonly notification: Notification
+      readonly alerts: readonly Alert[]
+    }
+  /** Emitted when a notification is for a receiver without integrations. */
+  | { readonly type: 'notification discarded'; readonly notification: Notification }
   /** Like `group closed`, for the group key of a notice or of a fallback. */
   | { readonly type: 'deliveries ended'; readonly groupKey: string }
   /** Emitted when a fallback stands in for the first group of a receiver. */

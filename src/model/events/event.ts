@@ -144,6 +144,8 @@ export type TocsinEvent =
       readonly type: 'notification failed'
       /** Present if the group's next flush tries again. */
       readonly isRetried?: true
+      /** Present if the last failure was temporary, but the notification had only one attempt, as a dead letter has. */
+      readonly isTemporary?: true
       readonly integration: IntegrationRef
       readonly groupKey: string
       readonly alerts: readonly Alert[]

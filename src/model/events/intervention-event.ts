@@ -5,6 +5,7 @@ import type { Acknowledgement } from '../acknowledgement.ts'
 import type { IntegrationRef } from '../integration-name.ts'
 import type { Fingerprint } from '../labels/fingerprint.ts'
 import type { Override } from '../rota.ts'
+import type { Instant } from '../time/instant.ts'
 
 /** `author` is the authenticated user who has asked for it at this instance. */
 export type InterventionEvent = { readonly author?: string | undefined } & (
@@ -29,6 +30,16 @@ export type InterventionEvent = { readonly author?: string | undefined } & (
       readonly from: string
       readonly receiver: string
       readonly alerts: number
+    }
+  /** Emitted for each step that alerts were waiting for when they became suppressed. */
+  | {
+      readonly type: 'escalation stopped'
+      /** The key of the step's notifications. */
+      readonly groupKey: string
+      readonly receiver: string
+      readonly dueAt: Instant
+      readonly reason: string
+      readonly alerts: readonly { readonly fingerprint: Fingerprint; readonly by: readonly string[] }[]
     }
   /**
    * Emitted for each step that a person has asked for. Without a login, `author` is the name that the client has given.

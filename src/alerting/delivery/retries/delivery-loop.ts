@@ -547,7 +547,7 @@ export class DeliveryLoop {
     // Nothing is reported if a reload has removed the integration, or for a deferred mail (`progress`): its caller
     // does.
     if (pending.lastFailure === undefined || findSender() === undefined || pending.outgoing.progress) return
-    const { reason, error, payload } = pending.lastFailure
+    const { reason, error, payload, retry } = pending.lastFailure
     const { attempts } = pending
     const { notification } = pending.outgoing
     const why = refused === undefined ? '' : ' due to unrecoverable error'
@@ -560,6 +560,7 @@ export class DeliveryLoop {
       error: `${integration.receiver}/${integrationName(integration)}: notify retry canceled${why} after ${attempts} attempts: ${error}`,
       lastError: error,
       ...(refused ? { refused } : { isRetried: true }),
+      ...(refused && retry && { isTemporary: true }),
       attempts,
       ...(payload && { payload }),
     })

@@ -122,6 +122,8 @@ export class DeliveryLoops implements DeliveryLayer {
     const [only, ...others] = senders
     // Fast path: most receivers have one integration, so there are no results to combine.
     if (only !== undefined && others.length === 0) return this.notifyOne(notification, group, only.ref)
+    if (this.#senders.get(notification.receiver)?.length === 0)
+      this.#options.bus.emit({ type: 'notification discarded', notification })
     const results = await Promise.all(senders.map(({ ref }) => this.notifyOne(notification, group, ref)))
     return results.every(Boolean)
   }

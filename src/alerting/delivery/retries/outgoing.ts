@@ -152,7 +152,7 @@ export class Outgoing {
     const plain = findUpdate(compared, context)
     const isClosing = plain?.reason === 'all alerts resolved' && sendResolved && last?.anyResolvedWhileSuppressed
     const found = isClosing ? findUpdate(this.#withWithheld(compared, last), context) : plain
-    if (!sendResolved && !this.#isCompared) this.#reportUnsentResolutions()
+    if (!sendResolved && !this.#isCompared) this.#reportUnsentResolutions(last)
     this.#isCompared = true
     const isOutdated = found === undefined ? stale.length > 0 : isOutdatedBy(last, notification)
     const update = isOutdated ? undefined : found
@@ -289,14 +289,20 @@ export class Outgoing {
     return { ...notification, alerts: [...notification.alerts, ...marked].sort(compareAlerts) }
   }
 
-  #reportUnsentResolutions(): void {
+  #reportUnsentResolutions(last: LastNotification | undefined): void {
     const { bus, statusesOf } = this.#sources
-    const { groupKey, alerts: all, now } = this.#notification
+    const { integration, notification } = this
+    const { groupKey, alerts: all, now } = notification
     const resolved = all.filter((alert) => isResolvedAt(alert, now))
     if (resolved.length === 0) return
-    const deliveryStatusOf = statusesOf(groupKey, this.integration)
+    const deliveryStatusOf = statusesOf(groupKey, integration)
     const alerts = resolved.filter(({ labels }) => isOpen(deliveryStatusOf(labels)))
-    if (alerts.length > 0) bus.emit({ type: 'end not sent', integration: this.integration, groupKey, alerts })
+    if (alerts.length > 0) bus.emit({ type: 'end not sent', integration, groupKey, alerts })
+    // An alert that is older than the last notification may have been in an earlier one.
+    const unsent = resolved.filter(({ labels, startsAt }) => startsAt.at > (last?.at ?? 0) && !last?.statusOf(labels))
+    // `finishUnsent` reports a notification that has no other alerts.
+    if (unsent.length > 0 && unsent.length < all.length)
+      bus.emit({ type: 'alerts ended unsent', integration, notification, alerts: unsent })
   }
 }
 

@@ -25,7 +25,7 @@ const pollInterval: Duration = second
  */
 const lookBack: Duration = 30 * minute
 
-/** The kinds that say that nothing has happened, or only how alerts are grouped. */
+/** The kinds that say that nothing has happened, or only how alerts are grouped. `unsent` adds the exceptions. */
 const quietKinds: readonly string[] = ['notification unnecessary', 'group opened', 'group closed']
 
 const flags = {
@@ -45,7 +45,7 @@ const flags = {
     default: '50',
     help: 'How many of the latest entries to list. With --from, the default is all of them.',
   }),
-  all: toggle({ help: 'Also list flushes that had nothing to send, and groups opening and closing.' }),
+  all: toggle({ help: 'Also list flushes that had nothing new to send, and groups opening and closing.' }),
   follow: toggle({ short: 'f', help: 'Keep printing new entries until interrupted.' }),
 }
 
@@ -102,6 +102,7 @@ async function conditionsOf({ flags: given, operands }: Invocation<typeof flags>
         ? filterOf(alerts.matchers)
         : [['fingerprint', alerts.fingerprint] as const]),
     ...kinds.map((kind) => ['kind', kind] as const),
+    ...(given.all || given.kind !== '' ? [] : [['unsent', 'true'] as const]),
     ...(given.receiver === '' ? [] : [['receiver', given.receiver] as const]),
     ...(given.search === '' ? [] : [['text', given.search] as const]),
   ]

@@ -18,7 +18,7 @@ import { ShortTime } from '../../../components/time/times.tsx'
 import { labelOf, sortedLabels, summaryOf } from '../../../filter/labels.ts'
 import { moreText } from '../../../i18n/terms.ts'
 import type { TimeZone } from '../../../settings/settings.ts'
-import { eventLine } from '../model/event-line.ts'
+import { eventLine, eventOf } from '../model/event-line.ts'
 import classes from './history-entry.module.css'
 import { SentPayload } from './sent-payload.tsx'
 
@@ -38,9 +38,9 @@ interface HistoryEntryProps {
 export const HistoryEntry = memo(function HistoryEntry(props: HistoryEntryProps) {
   const { entry, earlier = [], zone, isOpen } = props
   const at = Date.parse(entry.at)
-  const { event, name, object, detail } = useMemo(() => eventLine(entry), [entry])
+  const { name, object, detail } = useMemo(() => eventLine(entry), [entry])
   const severity = entry.kind === 'alert firing' ? severityOf(entry.alerts[0]?.labels ?? {}) : undefined
-  const times = [entry, ...earlier].reduce((sum, each) => sum + (each.isReplaced ? 0 : (each.times ?? 1)), 0)
+  const { word, times } = eventOf([entry, ...earlier])
   return (
     <div className={card.part} data-kind={entry.kind}>
       <button type="button" className={classes.line} aria-expanded={isOpen} onClick={() => props.onToggle(entry.id)}>
@@ -48,7 +48,7 @@ export const HistoryEntry = memo(function HistoryEntry(props: HistoryEntryProps)
           {formatTimeOfDay(at, zone)}
         </time>
         <span className={classes.event} data-severity={severity}>
-          {event} {times > 1 && `×${times}`}
+          {word} {times > 1 && `×${times}`}
         </span>
         <strong title={name}>{name}</strong>
         <span title={object}>{object}</span>
@@ -102,7 +102,7 @@ function Sentence({ entry }: { readonly entry: WireHistoryEntry }) {
     return <TextWithTimes text={text} />
   return (
     <>
-      {text.slice(0, start)}
+      <TextWithTimes text={text.slice(0, start)} />
       {by.map((id, index) => (
         <span key={id}>
           {index > 0 && ', '}

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { eventLine } from './event-line.ts'
+import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
+import { eventLine, eventOf } from './event-line.ts'
 
 const endsAt = '2027-03-28T06:00:00Z'
 
@@ -18,4 +19,23 @@ test('the line of an escalation begins with who was paged', () => {
   expect(eventLine({ ...entry, ...sent, escalatedFrom: 'primary' }).detail).toBe(
     'on-call-b · escalated · all alerts resolved',
   )
+})
+
+test.each<[string, readonly Partial<WireHistoryEntry>[], string]>([
+  [
+    'an attempt that hangs and then fails counts once',
+    [
+      { kind: 'attempt unanswered' },
+      { kind: 'notification failed', isReplaced: true },
+      { times: 3 },
+      { kind: 'attempt unanswered' },
+      {},
+    ],
+    'Failed 4',
+  ],
+  ['an attempt that is only slow has not failed', [{ kind: 'attempt unanswered' }], 'No response 1'],
+])('%s', (_, row, expected) => {
+  const entry = { id: 1, at: endsAt, kind: 'attempt failed', text: '', alerts: [], alertCount: 0 } as const
+  const { word, times } = eventOf(row.map((each) => ({ ...entry, ...each })))
+  expect(`${word} ${times}`).toBe(expected)
 })

@@ -1,6 +1,7 @@
 // Words an entry of the history for its line. The opened entry has the whole sentence. The functions are pure.
 
 import { t } from '@lingui/core/macro'
+import { endedUnsent } from '../../../../features/history/history-entry.ts'
 import { causeText, historyText, reasonText } from '../../../../features/history/history-text.ts'
 import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { pathOfKey } from '../../../../model/delivery-path.ts'
@@ -17,7 +18,8 @@ import { lineMatchers } from '../../../silences/line-matchers.ts'
 
 /** The first pattern that matches the kind of an entry gives its word. */
 const events: readonly (readonly [RegExp, string])[] = [
-  [/failed|refused|unanswered|incomplete/, t`Failed`],
+  [/failed|refused|incomplete/, t`Failed`],
+  [/unanswered/, t`No response`],
   [/firing/, t`Fired`],
   [/resolved/, t`Resolved`],
   [/notification sent/, t`Notified`],
@@ -33,9 +35,28 @@ const events: readonly (readonly [RegExp, string])[] = [
   [/tested|letter|queued|fallback/, t`Delivery`],
 ]
 
-/** Returns the columns after the time. */
-export function eventLine(entry: WireHistoryEntry): Readonly<Record<'event' | 'name' | 'object' | 'detail', string>> {
-  const event = events.find(([pattern]) => pattern.test(entry.kind))?.[1] ?? t`Changed`
+/** The whole sentence has the cause at its end, where a line is cut. */
+const unsentCauses: ReadonlyMap<string, string> = new Map([
+  [endedUnsent.first, t`resolved before group_wait elapsed`],
+  [endedUnsent.later, t`resolved before it was sent`],
+])
+
+/**
+ * Returns the word for a row, and how often its event has happened.
+ * @param entries the entry of the row, and then the earlier failures of the same notification
+ */
+export function eventOf(entries: readonly WireHistoryEntry[]): { readonly word: string; readonly times: number } {
+  // An attempt that hangs has a second entry when it ends, and the attempts of a replaced notification have their own.
+  const failures = entries.filter(({ kind }) => kind !== 'attempt unanswered')
+  const counted = failures.length > 0 ? failures : entries
+  return {
+    word: events.find(([pattern]) => pattern.test(counted[0]?.kind ?? ''))?.[1] ?? t`Changed`,
+    times: counted.reduce((sum, { isReplaced, times = 1 }) => sum + (isReplaced ? 0 : times), 0),
+  }
+}
+
+/** Returns the columns after the time and the event. */
+export function eventLine(entry: WireHistoryEntry): Readonly<Record<'name' | 'object' | 'detail', string>> {
   const { name, objects, tags } = subjectOf(entry)
   const object = [
     entry.alertCount > 1 && alertCountText(entry.alertCount),
@@ -49,7 +70,7 @@ export function eventLine(entry: WireHistoryEntry): Readonly<Record<'event' | 'n
     addedSummary(entry, objects.flat()),
     entry.alertCount === 1 && worded(placesLast),
   ]
-  return { event, name, object: object.filter(Boolean).join(': '), detail: details.filter(Boolean).join(' · ') }
+  return { name, object: object.filter(Boolean).join(': '), detail: details.filter(Boolean).join(' · ') }
 }
 
 /**
@@ -78,7 +99,14 @@ function detailsOf(entry: WireHistoryEntry): readonly (string | undefined)[] {
   if (kind === 'alert resolved' && startsAt && !entry.hasArrivedEnded) return [t`after ${duration}`]
   if ((kind === 'silence created' && !entry.replaces) || kind === 'alert acknowledged')
     return [endsAt && periodOf(entry), [entry.createdBy, entry.comment].filter(Boolean).join(': ')]
-  if (kind === 'alerts suppressed') return [receiver, causeText(reason, byNames.join(', '))]
+  if (kind === 'alerts suppressed')
+    return [
+      entry.onCall === undefined ? receiver : `${receiver} (${entry.onCall})`,
+      entry.dueAt && t`escalation stopped`,
+      causeText(reason, byNames.join(', ')),
+    ]
+  if (kind === 'notification unnecessary' && unsentCauses.has(reason))
+    return [targetLabel(receiver, entry.integration), unsentCauses.get(reason)]
   if (receiver && kind.endsWith('failed')) return [receiver, error?.replace(/^(?:Post "<redacted>":|unexpected) /, '')]
   if (kind !== 'notification sent' || error || by[0] || entry.fallbackFor) return [historyText(entry)]
   const target = entry.escalatedFrom ? [receiver, t`escalated`] : [targetLabel(receiver, entry.integration)]

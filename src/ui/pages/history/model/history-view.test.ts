@@ -45,6 +45,14 @@ test('groups, and flushes at which nothing had changed, are left out until someo
   expect(kindsOf('?show=notifications&unchanged=true')).toContain(unchanged)
 })
 
+test.each([
+  ['', 'true'],
+  ['?show=notifications', 'true'],
+  ['?show=failures', null],
+])('the view "%s" asks why alerts were never sent: %s', (url, unsent) => {
+  expect(historyParameters(readHistoryView(parseUrlSearch(url)), now).get('unsent')).toBe(unsent)
+})
+
 test('defaults are not written', () => {
   expect(writeHistoryView(readHistoryView({}))).toEqual({})
 })

@@ -80,7 +80,7 @@ const allKinds: readonly HistoryKind[] = [
 
 /**
  * These would hide what has happened. Nearly every flush sends nothing, and each resend of a resolved alert opens and
- * closes its group.
+ * closes its group. The parameter `unsent` adds the flushes that found alerts resolved before they were sent.
  */
 const quietKinds: readonly HistoryKind[] = ['notification unnecessary', 'group opened', 'group closed']
 
@@ -163,6 +163,7 @@ export function historyParameters(view: HistoryView, now: Instant): URLSearchPar
   return new URLSearchParams([
     ...matchersOf(chips).map((matcher) => ['filter', matcher.toString()]),
     ...kindsOf(view).map((kind) => ['kind', kind]),
+    ...(!view.hasUnchanged && canHaveUnchanged(view.topic) ? [['unsent', 'true']] : []),
     ...Object.entries(fields).flatMap(([name, value]) => (value === undefined || value === '' ? [] : [[name, value]])),
   ])
 }

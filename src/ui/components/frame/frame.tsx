@@ -7,7 +7,6 @@ import { useGroups } from '../../api/queries.ts'
 import { lazyPart } from '../../loading/lazy-part.ts'
 import { useServices } from '../../services.tsx'
 import { useAfterPaint } from '../../use-after-paint.ts'
-import { TabStatus } from '../browser-tab/tab-status.tsx'
 import { useShortcuts } from '../shortcuts/use-shortcuts.ts'
 import { ConnectionBanner } from './connection-banner.tsx'
 import classes from './frame.module.css'
@@ -17,6 +16,9 @@ import { SiteBanner } from './site-banner.tsx'
 
 // No overlay is visible at first, so the browser loads their code after it has drawn the page.
 const Overlays = lazyPart(async () => (await import('./overlays.tsx')).Overlays)
+
+// The first paint does not wait for the title and the icon of the browser's tab.
+const TabStatus = lazyPart(async () => (await import('../browser-tab/tab-status.tsx')).TabStatus)
 
 export function Frame() {
   const { live, ticker, shortcuts } = useServices()
@@ -48,7 +50,9 @@ export function Frame() {
       <main>
         <MissingPartBanner />
         <Outlet />
-        <TabStatus />
+        <Suspense>
+          <TabStatus />
+        </Suspense>
       </main>
     )
   }
@@ -66,7 +70,9 @@ export function Frame() {
       <Suspense>
         {(isPainted || dialog !== undefined) && <Overlays dialog={dialog} onClose={() => setDialog(undefined)} />}
       </Suspense>
-      <TabStatus />
+      <Suspense>
+        <TabStatus />
+      </Suspense>
     </>
   )
 }

@@ -3,7 +3,7 @@
 
 import { t } from '@lingui/core/macro'
 import { useNavigate } from '@tanstack/react-router'
-import { useMemo, useRef, useState } from 'react'
+import { Suspense, useMemo, useRef, useState } from 'react'
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import { Matcher } from '../../../model/matchers/matcher.ts'
 import { useCommonLabels } from '../../alerts/use-common-labels.ts'
@@ -19,13 +19,13 @@ import { useShortcuts } from '../../components/shortcuts/use-shortcuts.ts'
 import { silenceSearch } from '../../filter/alert-links.ts'
 import { addChip, chipOf } from '../../filter/chip.ts'
 import { useMaySilence } from '../../identity/use-identity.ts'
+import { lazyPart } from '../../loading/lazy-part.ts'
 import { useServices } from '../../services.tsx'
 import { useAfterPaint } from '../../use-after-paint.ts'
 import { useAcknowledge } from './acknowledge/use-acknowledge.tsx'
 import classes from './alerts-page.module.css'
 import { AlertsToolbar } from './alerts-toolbar.tsx'
 import { writeAlertsView } from './alerts-view.ts'
-import { EmptyState } from './empty-state.tsx'
 import { AlertList } from './list/alert-list.tsx'
 import { LoadingState } from './loading-state.tsx'
 import { NewAlertsPill } from './new-alerts-pill.tsx'
@@ -41,6 +41,9 @@ import { useStableOrder } from './view-model/use-stable-order.ts'
 import { isOtherWindow, maxWindow, windowParameters } from './view-model/window-parameters.ts'
 import { FilterNotice } from './views/filter-notice.tsx'
 import { useCurrentView, useFilterFaults } from './views/use-views.ts'
+
+// The first download does not need it. It loads right after, so that it is there if the server fails later.
+const EmptyState = lazyPart(async () => (await import('./empty-state.tsx')).EmptyState)
 
 const noStyles = {}
 
@@ -156,9 +159,14 @@ export function AlertsPage() {
       <FilterNotice faults={faults} />
       <NewAlertsPill order={order} onUpdate={update} />
       {isWaiting && <LoadingState isError={isError} />}
-      {data !== undefined && !isWaiting && rows.length === 0 && (
-        <EmptyState data={data} control={control} model={model} faults={faults} />
-      )}
+      <Suspense>
+        <EmptyState
+          data={isWaiting || rows.length > 0 ? undefined : data}
+          control={control}
+          model={model}
+          faults={faults}
+        />
+      </Suspense>
       <div ref={list} className={card.ground}>
         {rows.length > 0 && (
           <AlertList

@@ -21,7 +21,8 @@ import type { FilterFaults } from './views/filter-faults.ts'
 import { filterText } from './views/filter-text.ts'
 
 interface EmptyStateProps {
-  readonly data: WireGroups
+  /** Undefined unless the list is empty. */
+  readonly data: WireGroups | undefined
   readonly control: ViewControl
   readonly model: AlertsViewModel
   readonly faults: FilterFaults
@@ -29,7 +30,11 @@ interface EmptyStateProps {
 
 type ListProps = Pick<EmptyStateProps, 'control' | 'model'>
 
-export function EmptyState({ data, control, model, faults }: EmptyStateProps) {
+export function EmptyState({ data, ...props }: EmptyStateProps) {
+  return data !== undefined && <Reason data={data} {...props} />
+}
+
+function Reason({ data, control, model, faults }: EmptyStateProps & { readonly data: WireGroups }) {
   const { view } = control
   const isCurrent = useIsCurrent('operation')
   const isNotReceiving = useIsNotReceiving()

@@ -213,6 +213,9 @@ receivers: [{ name: chat, webhook_configs: [{ url: '${service.url}' }] }]`
   await page.getByText('test succeeded').waitFor()
   expect(await card.count()).toBe(0)
   await page.getByRole('dialog').getByText('accepted in').first().waitFor()
+  // The alert has still not arrived, but the receiver is no longer at fault.
+  await page.goto(`${server.url}/#/alerts`)
+  await expect.poll(() => page.getByTitle(/^webhook: /).allInnerTexts()).toEqual(['not delivered to chat'])
 })
 
 test('each state of a receiver has its dot, its text, and a card only if it has a problem', async () => {

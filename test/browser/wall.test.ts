@@ -2,8 +2,9 @@
 // The wall display in Chromium, against the built server. The tests advance the clock of the browser.
 // @module-tag browser
 
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
+import { recordingServer } from '../support/servers/recording-server.ts'
 
 const configuration = `
 route: { receiver: ops, group_by: [alertname], group_wait: 0s, group_interval: 1h }
@@ -166,4 +167,34 @@ test('in a storm of newer warnings, the critical groups come first in any order'
     await using opened = await storm.open(`/wall?order=${order}`, wide)
     await expect.poll(() => opened.page.getByRole('listitem').first().innerText()).toContain('ZoneDown')
   }
+})
+
+test('in a storm, the numbers of acknowledged and of undelivered alerts are about all alerts, each once', async () => {
+  const service = await recordingServer((_, response) => response.writeHead(404).end())
+  onTestFinished(() => service.close())
+  await using storm = await pageFixture({
+    configuration: `
+route:
+  receiver: ops
+  group_by: [alertname]
+  group_wait: 0s
+  routes: [{ matchers: [team="db"], receiver: db, continue: true }, { matchers: [team="db"], receiver: chat }]
+receivers:
+  - { name: ops }
+${['db', 'chat'].map((name) => `  - { name: ${name}, webhook_configs: [{ url: '${service.url}' }] }`).join('\n')}
+`,
+  })
+  const many = (length: number, labels: Readonly<Record<string, string>>) =>
+    Array.from({ length }, (_, index) => ({ labels: { ...labels, instance: String(index) } }))
+  await storm.fire(
+    ...many(5400, { alertname: 'Lag' }),
+    ...many(30, { alertname: 'Down', severity: 'critical', team: 'db' }),
+  )
+  const down = (await storm.router.get('/api/v2/alerts?filter=team="db"')) as readonly { fingerprint: string }[]
+  const fingerprints = down.slice(0, 25).map(({ fingerprint }) => fingerprint)
+  await storm.router.post('/api/tocsin/v1/acknowledgements', { fingerprints, createdBy: 'Ada' })
+  await using opened = await storm.open('/wall', wide)
+  const { page } = opened
+  await expect.poll(() => page.getByText('not delivered').allInnerTexts()).toEqual(['30 not delivered'])
+  expect(await page.getByRole('listitem').first().innerText()).toContain('✓ 25/30')
 })

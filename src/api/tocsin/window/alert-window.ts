@@ -47,6 +47,14 @@ interface ScannedGroup {
   readonly group: GroupView
   readonly section: Section
   readonly counts: WireGroupCounts
+  readonly hasFailed: boolean
+}
+
+/** What is collected over all groups. */
+interface Tally {
+  readonly counter: AlertCounter
+  readonly regrouping: Regrouping
+  readonly undelivered: Set<Fingerprint>
 }
 
 interface Chosen {
@@ -69,7 +77,7 @@ interface WindowContext {
 export async function chooseAlerts(groups: readonly GroupView[], context: WindowContext): Promise<AlertWindow> {
   const { window, budget } = context
   const counter = new AlertCounter(listedBitsOf(window), context.canRepeat)
-  const tally = { counter, regrouping: new Regrouping(window.groupBy ?? []) }
+  const tally: Tally = { counter, regrouping: new Regrouping(window.groupBy ?? []), undelivered: new Set() }
   const scanned: ScannedGroup[] = []
   for (const group of groups) {
     const found = await scan(group, tally, context)
@@ -79,6 +87,7 @@ export async function chooseAlerts(groups: readonly GroupView[], context: Window
   const { sections } = tally.regrouping
   const counts = {
     ...counter.counts,
+    ...(tally.undelivered.size > 0 && { undelivered: tally.undelivered.size }),
     receivers: [...new Set(groups.map(({ receiver }) => receiver))],
     ...(window.countsLabels && { labels: await countLabels(alertsOf(sections), budget) }),
   }
@@ -111,10 +120,10 @@ export async function chooseAlerts(groups: readonly GroupView[], context: Window
  * Returns one alert of each group whose notifications fail. Without it, the client would not get that group, and so not
  * learn of the failure.
  */
-async function firstOfFailing(scanned: readonly ScannedGroup[], { isFailing, budget }: WindowContext) {
+async function firstOfFailing(scanned: readonly ScannedGroup[], { budget }: WindowContext) {
   const alerts: Classification[] = []
-  for (const { group, section } of scanned) {
-    if (alerts.length < maxFailing && isFailing(group)) alerts.push(...section.alerts.slice(0, 1))
+  for (const { hasFailed, section } of scanned) {
+    if (alerts.length < maxFailing && hasFailed) alerts.push(...section.alerts.slice(0, 1))
     if (budget.countItem()) await budget.yield()
   }
   return alerts
@@ -156,8 +165,8 @@ function* alertsOf(sections: readonly { readonly section: Section }[]): Generato
  */
 async function scan(
   group: GroupView,
-  { counter, regrouping }: { readonly counter: AlertCounter; readonly regrouping: Regrouping },
-  { window, classify, isAcknowledged, now, budget }: WindowContext,
+  { counter, regrouping, undelivered }: Tally,
+  { window, classify, isAcknowledged, isFailing, now, budget }: WindowContext,
 ): Promise<ScannedGroup | undefined> {
   const isOwn = window.receivers.matches(group.receiver)
   const furtherReceiversOf = isOwn ? undefined : group.furtherReceivers()
@@ -167,6 +176,7 @@ async function scan(
   const muted = group.mutedBy.length > 0 ? stateBits.muted : 0
   const counts = { active: 0, silenced: 0, inhibited: 0 }
   const section = new Section(group.labels.get('alertname'))
+  let hasFailed: boolean | undefined
   for (const classification of await classify(group)) {
     const { alert, labels, endsAt, rank, isSilenced, isInhibited } = classification
     if (budget.countItem()) await budget.yield()
@@ -178,13 +188,16 @@ async function scan(
     if (!isSilenced && !isInhibited) counts.active++
     const suppression = muted | (isSilenced ? stateBits.silenced : 0) | (isInhibited ? stateBits.inhibited : 0)
     const states = suppression === 0 ? stateBits.active : suppression
+    // Only for groups with a matching alert, so that a narrow filter stays fast.
+    hasFailed ??= isFailing(group)
+    if (hasFailed && suppression === 0) undelivered.add(labels.fingerprint)
     const isTaken = isAcknowledged(labels.fingerprint)
     const isAnswered = suppression !== 0 || isTaken
     classification.urgency = urgencyOf(rank, isAnswered)
     if (counter.add(labels, states, levelOf(rank), isAnswered)) regrouping.add(classification, isTaken)
     if ((states & listedBits) !== 0) section.add(classification, isTaken)
   }
-  return section.alerts.length === 0 ? undefined : { group, section, counts }
+  return section.alerts.length === 0 ? undefined : { group, section, counts, hasFailed: hasFailed === true }
 }
 
 function listedBitsOf({ filter: { active, silenced, inhibited }, listsMuted }: WindowRequest): number {

@@ -39,6 +39,7 @@ export const WireAlertWindow = w.component('AlertWindow', 'The numbers of all al
   states: w.about(WireStateCounts, 'The number of alerts in each state, whether or not it was requested. An alert can be in several.'),
   severities: w.about(WireSeverityCounts, 'The number of alerts in the requested states, by severity.'),
   unanswered: w.about(WireSeverityCounts, 'Those of them that are active, and that no one has acknowledged.'),
+  undelivered: w.optional(w.number, 'The number of active alerts in groups whose last notification has failed. Absent if there are none.'),
   groups: w.about(w.number, 'The number of groups with alerts in the requested states.'),
   receivers: w.about(w.list(w.text), 'The receivers of all groups, whether or not they match.'),
   regrouped: w.optional(

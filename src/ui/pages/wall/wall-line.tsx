@@ -32,7 +32,7 @@ export function WallLine({ group, title }: { readonly group: DisplayGroup; reado
   const newest = Math.max(...entries.map(({ startsAt }) => startsAt))
   const people = [...new Set(entries.map(({ alert }) => acknowledgements?.get(alert.fingerprint)?.createdBy))]
   const isAcknowledged = group.more === 0 && !people.includes(undefined)
-  const taken = entries.filter((entry) => entry.isAcknowledged).length
+  const taken = count - group.unacknowledged
   const summary = summaryOf(first.alert.annotations)
   const createdBy = people.join(', ')
   return (

@@ -16,7 +16,6 @@ import { alertStateNames, severityNames } from '../../i18n/terms.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { alertStates } from '../alerts/alerts-view.ts'
-import { countUndelivered } from '../alerts/view-model/entries.ts'
 import { type AlertsViewModel, useAlertsViewModel } from '../alerts/view-model/use-alerts-view-model.ts'
 import { isOtherWindow, windowParameters, windowStep } from '../alerts/view-model/window-parameters.ts'
 import { filterText } from '../alerts/views/filter-text.ts'
@@ -107,7 +106,7 @@ export function WallPage() {
 /** The number of alerts by severity, and all that keeps alerts from people. */
 function Counts({ model, problems }: { readonly model: AlertsViewModel; readonly problems: string }) {
   const suppressed = alertStates.filter((state) => state !== 'active' && model.counts[state] > 0)
-  const undelivered = useMemo(() => countUndelivered(model.filtered), [model.filtered])
+  const { undelivered } = model
   return (
     <span className={classes.counts}>
       {severities.map((severity) => {

@@ -182,9 +182,7 @@ export function countUndelivered(groups: readonly GroupEntries[]): number {
   const failing = groups.filter(({ group }) =>
     group.integrations.some(({ last }) => last !== undefined && last.result !== 'sent'),
   )
-  let count = countStates(failing).active
-  for (const { group } of failing) count += group.window?.more ?? 0
-  return count
+  return countStates(failing).active
 }
 
 export function countSeverities(alerts: readonly WireAlert[]): WireSeverityCounts {

@@ -14,6 +14,7 @@ import {
   type AlertEntry,
   countSeverities,
   countStates,
+  countUndelivered,
   filterByState,
   filterEntries,
   filterGroups,
@@ -54,6 +55,8 @@ export interface AlertsViewModel {
   readonly severities: WireSeverityCounts
   /** Those of them that need someone. */
   readonly unanswered: WireSeverityCounts
+  /** The number of active alerts that match the filter, and whose last notification has failed. */
+  readonly undelivered: number
   /** The active alerts that match the filter, each only once. */
   readonly active: readonly WireAlert[]
   /** The label names and values that the filter suggests. */
@@ -109,6 +112,7 @@ export function useAlertsViewModel(data: LoadedGroups | undefined, view: AlertsV
       total: window?.total ?? alerts.length,
       severities,
       unanswered,
+      undelivered: window ? (window.undelivered ?? 0) : countUndelivered(filtered),
       active,
       vocabulary,
     }),

@@ -43,7 +43,7 @@ test.each([
   [['groups'], [200, 503, 200], undefined],
   [['groups', 'an invalid filter'], [400], undefined],
   [['silences'], [403], ['silences']],
-  [['dead-letters'], [403, 403], undefined],
+  [['dead-letters'], [403, 403], ['dead-letters']],
   [['dead-letters'], [200, 403], ['dead-letters']],
   [['dead-letters'], [500], ['dead-letters']],
   [['history-summary'], [404], undefined],

@@ -4,18 +4,19 @@ import type { Query, QueryClient } from '@tanstack/react-query'
 import { ApiError } from './client.ts'
 import type { QueryName } from './query-names.ts'
 
-/** Every role may read these, and a screen without them looks empty. */
+/** Every server has these, and a screen without them looks empty. */
 const essential: readonly unknown[] = ['groups', 'silences', 'schedules', 'rotas'] satisfies QueryName[]
 
 /** These are about an alert or a group, which may have gone since the last read. */
 const transient: readonly unknown[] = ['explanations', 'linked-group'] satisfies QueryName[]
 
 /**
- * Whether an error says that the filter is invalid, that the object does not exist, or that this user or server lacks a
- * feature. The same status is a failure if the query has succeeded before, because its old data stays on the screen.
+ * Whether an error says that the filter is invalid, that the object does not exist, or that the server lacks a feature. The same
+ * status is a failure if the query has succeeded before, because its old data stays on the screen. So is any 403,
+ * because every role may read all that the page keeps up to date.
  */
 export function isExpectedRefusal(error: unknown, query: Query, queries: QueryClient): boolean {
-  if (!(error instanceof ApiError) || ![400, 403, 404, 422].includes(error.status)) return false
+  if (!(error instanceof ApiError) || ![400, 404, 422].includes(error.status)) return false
   const [name, ...parameters] = query.queryKey
   if (error.status === 404 && transient.includes(name)) return true
   // The newest entries are added to the pages of the history, and have no data of their own.

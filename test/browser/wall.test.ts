@@ -198,3 +198,23 @@ ${['db', 'chat'].map((name) => `  - { name: ${name}, webhook_configs: [{ url: '$
   await expect.poll(() => page.getByText('not delivered').allInnerTexts()).toEqual(['30 not delivered'])
   expect(await page.getByRole('listitem').first().innerText()).toContain('✓ 25/30')
 })
+
+test('in a storm, a line has the age of its newest alert, and a list says that a slow filter is not applied', async () => {
+  await using storm = await pageFixture({ configuration })
+  const startsAt = new Date(Date.now() - 3.5 * 3_600_000).toISOString()
+  const old = Array.from({ length: 5400 }, (_, n) => ({ labels: { alertname: 'Lag', instance: String(n) }, startsAt }))
+  await storm.router.post('/api/v2/alerts', [...old, { labels: { alertname: 'Lag', instance: 'last' } }])
+  await using opened = await storm.open('/wall?order=oldest', wide)
+  const { page } = opened
+  await page.getByRole('listitem').getByText('new', { exact: true }).waitFor()
+
+  await page.goto(`${storm.router.url}/#/alerts`)
+  await page.getByText('Lag').first().waitFor()
+  const answer = Promise.withResolvers<void>()
+  await page.route(/groups\?.*shop/, (route) => answer.promise.then(() => route.continue()))
+  await page.goto(`${storm.router.url}/#/alerts?filter={team="shop"}`)
+  const notice = page.getByText('The list does not show your last change yet.')
+  await notice.waitFor()
+  answer.resolve()
+  await notice.waitFor({ state: 'detached' })
+})

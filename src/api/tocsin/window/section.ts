@@ -5,6 +5,7 @@ import { compareAlerts } from '../../../model/alert.ts'
 import { levelOf } from '../../../model/severity.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { Classification } from '../../read-model/alert-classifier.ts'
+import { isoTime } from '../iso-time.ts'
 import type { Order, WindowRequest } from './window-request.ts'
 import type { WireGroupWindow } from './window-schema.ts'
 
@@ -39,6 +40,7 @@ export class Section {
       more: this.alerts.length - sent.length,
       severities: this.#severities,
       ...(acknowledged > 0 && { acknowledged }),
+      ...(!sent.some(({ startsAt }) => startsAt === this.#newest) && { newest: isoTime(this.#newest) }),
     }
   }
 

@@ -22,6 +22,7 @@ export const WireGroupWindow = w.component('GroupWindow', 'What a group has besi
   more: w.about(w.number, 'How many further alerts of the group match, and are in the requested states.'),
   severities: w.about(WireSeverityCounts, 'The number of all these alerts, by severity.'),
   acknowledged: w.optional(w.number, 'How many of all these alerts are acknowledged. Absent if none is.'),
+  newest: w.optional(w.time, 'When the last of all these alerts began. Absent if an alert in the response began then.'),
 })
 export type WireGroupWindow = w.Json<typeof WireGroupWindow>
 

@@ -6,6 +6,7 @@ import { useNavigate } from '@tanstack/react-router'
 import { Suspense, useMemo, useRef, useState } from 'react'
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import { Matcher } from '../../../model/matchers/matcher.ts'
+import { second } from '../../../model/time/instant.ts'
 import { useCommonLabels } from '../../alerts/use-common-labels.ts'
 import { failureText } from '../../api/failure-text.ts'
 import { fetchAllGroups, useGroups, useGroupsWindow, useSharedViews } from '../../api/queries.ts'
@@ -22,6 +23,7 @@ import { useMaySilence } from '../../identity/use-identity.ts'
 import { lazyPart } from '../../loading/lazy-part.ts'
 import { useServices } from '../../services.tsx'
 import { useAfterPaint } from '../../use-after-paint.ts'
+import { useDebounced } from '../../use-debounced.ts'
 import { useAcknowledge } from './acknowledge/use-acknowledge.tsx'
 import classes from './alerts-page.module.css'
 import { AlertsToolbar } from './alerts-toolbar.tsx'
@@ -59,6 +61,9 @@ export function AlertsPage() {
   const parameters = windowParameters(view, { size, expanded: expandedGroups })
   const { data: ofView, isError } = useGroupsWindow(parameters)
   const model = useAlertsViewModel(isLoading ? undefined : ofView, view)
+  const isOther = isOtherWindow(model.selection, parameters)
+  // The previous list bridges a short wait, which needs no remark.
+  const isOverdue = useDebounced(isOther, 2 * second) && isOther
   const currentView = useCurrentView(view)
   const { selected, ...selection } = useSelection()
   const isPainted = useAfterPaint(model.isLoaded || isError)
@@ -151,12 +156,12 @@ export function AlertsPage() {
     const chip = chipOf(new Matcher(isExcluded ? '!=' : '=', name, value))
     change({ chips: addChip(view.chips, chip), open: [] })
   }
-  const isWaiting = !model.isLoaded || (rows.length === 0 && isOtherWindow(model.selection, parameters))
+  const isWaiting = !model.isLoaded || (rows.length === 0 && isOther)
   return (
     <>
       <PageTitle isHidden>{currentView?.name ?? t`Alerts`}</PageTitle>
       <AlertsToolbar control={control} model={model} selected={selected} filterRef={filter} isPainted={isPainted} />
-      <FilterNotice faults={faults} />
+      <FilterNotice faults={faults} isPending={isOverdue && !isWaiting} />
       <NewAlertsPill order={order} onUpdate={update} />
       {isWaiting && <LoadingState isError={isError} />}
       <Suspense>

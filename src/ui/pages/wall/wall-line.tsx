@@ -23,13 +23,13 @@ const maxWholeWord = 24
 const maxSummaryLength = 500
 
 export function WallLine({ group, title }: { readonly group: DisplayGroup; readonly title: WallTitle }) {
-  const { entries, worst } = group
+  const { entries, worst, newestUnsent } = group
   const now = useNow()
   const acknowledgements = useAcknowledgements()
   const [first] = entries
   if (first === undefined) return null
   const count = entries.length + group.more
-  const newest = Math.max(...entries.map(({ startsAt }) => startsAt))
+  const newest = newestUnsent ? Date.parse(newestUnsent) : Math.max(...entries.map(({ startsAt }) => startsAt))
   const people = [...new Set(entries.map(({ alert }) => acknowledgements?.get(alert.fingerprint)?.createdBy))]
   const isAcknowledged = group.more === 0 && !people.includes(undefined)
   const taken = count - group.unacknowledged

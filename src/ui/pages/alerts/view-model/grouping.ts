@@ -24,6 +24,8 @@ export interface DisplayGroup {
   readonly more: number
   /** Number of alerts that no one has acknowledged, including those that the server has not sent. */
   readonly unacknowledged: number
+  /** When the newest alert began, in RFC 3339 format. Undefined unless the server has left that alert out. */
+  readonly newestUnsent?: string | undefined
   /**
    * The groups in the server's response, which differ only in their receivers. Empty when the user has chosen to group
    * by labels.
@@ -130,6 +132,7 @@ function toDisplayGroup(
     ...content,
     entries,
     more,
+    newestUnsent: window?.newest,
     unacknowledged: entries.length + more - acknowledged,
     counts: window?.severities ?? counts,
     worst,

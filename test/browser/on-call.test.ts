@@ -186,3 +186,23 @@ test('a dialog offers no swap for a shift that a third member would get, and doe
   await page.getByText('Nothing was changed').waitFor()
   expect(await page.getByRole('button', { name: 'Undo' }).count()).toBe(0)
 })
+
+test('a dialog does not say that a cover puts someone on call in hours that have passed', async () => {
+  const from = new Date(Date.now() - day).toISOString().slice(0, 16).replace('T', ' ')
+  const names = ['ann', 'bob', 'cat', 'dan']
+  const receivers = [
+    { name: 'duty', rota: { rotations: [{ from, every: '7d', receivers: names }] } },
+    { name: 'backup', rota: { next_in: 'duty' } },
+    ...names.map((name) => ({ name, webhook_configs: [{ url: 'http://127.0.0.1:1' }] })),
+  ]
+  await using team = await pageFixture({ configuration: JSON.stringify({ route: { receiver: 'duty' }, receivers }) })
+  const run = (line: string) => runCommand([...line.split(' '), `--alertmanager.url=${team.router.url}`])
+  // While this was in force, dan would have been the backup.
+  const { stdout } = await run('override add cat --by=dan --duration=1d -o json')
+  await run(`override remove ${JSON.parse(stdout).id}`)
+  const { page } = await team.open('/on-call')
+  await page.getByRole('region', { name: 'duty' }).getByRole('button', { name: 'Take over' }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByText('bob', { exact: true }).click()
+  await expect.poll(() => dialog.getByText('This puts').allInnerTexts()).toEqual(['This puts cat on call for backup.'])
+})

@@ -4,10 +4,12 @@
 import { t } from '@lingui/core/macro'
 import type { WireShift } from '../../../features/rotas/schema.ts'
 import { FieldError } from '../../components/field/field-error.tsx'
+import { useServices } from '../../services.tsx'
 import classes from './on-call-page.module.css'
 import { type Cover, useShifts } from './use-shifts.ts'
 
 export function SideEffects({ receiver, by, startsAt, endsAt }: Cover) {
+  const { clock } = useServices()
   const from = Date.parse(startsAt)
   const to = Date.parse(endsAt)
   const { data: before, error: errorBefore } = useShifts(from, to)
@@ -15,13 +17,17 @@ export function SideEffects({ receiver, by, startsAt, endsAt }: Cover) {
   const error = errorBefore ?? errorAfter
   if (error !== null && from < to) return <FieldError text={t`The shifts could not be loaded: ${error.message}`} />
   if (before === undefined || after === undefined) return null
+  // The server assumes the override for the whole period, but a real one does not change the past.
+  const start = Math.max(from, clock.now())
   // A shift may reach beyond the period, in which nothing changes.
   const covers = (old: WireShift, shift: WireShift): boolean =>
     old.rota === shift.rota &&
     old.receiver === shift.receiver &&
-    Date.parse(old.startsAt) <= Math.max(Date.parse(shift.startsAt), from) &&
+    Date.parse(old.startsAt) <= Math.max(Date.parse(shift.startsAt), start) &&
     Date.parse(old.endsAt) >= Math.min(Date.parse(shift.endsAt), to)
-  const gained = after.filter((shift) => shift.receiver !== by && !before.some((old) => covers(old, shift)))
+  const gained = after.filter(
+    (shift) => Date.parse(shift.endsAt) > start && shift.receiver !== by && !before.some((old) => covers(old, shift)),
+  )
   const sentences = new Set(gained.map(({ receiver, rota }) => t`This puts ${receiver} on call for ${rota}.`))
   return Array.from(sentences, (text) => (
     <strong key={text} className={classes.problem} role="status">

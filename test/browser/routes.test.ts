@@ -279,6 +279,39 @@ receivers:
       .poll(() => result(page))
       .toMatch(/^Notifies spare who stands in for main .* Does not notify main webhook · failing /)
   })
+
+  test('for a later time, names the rota that is the fallback, and not its member of today', async () => {
+    await using own = await pageFixture({
+      configuration: `
+route: { receiver: main, group_wait: 0s }
+receivers:
+  - { name: main, fallback: backup, webhook_configs: [{ url: 'http://127.0.0.1:${await freePort()}' }] }
+  - { name: backup, rota: { rotations: [{ from: '2026-01-05 09:00', every: 1d, receivers: [ann, bob] }] } }
+${['ann', 'bob'].map((name) => `  - { name: ${name}, webhook_configs: [{ url: '${sink.url}' }] }`).join('\n')}`,
+    })
+    await own.fire({ labels: { alertname: 'First' } })
+    const { page } = await own.open(`/routes?filter={team="db"}&at=${saturday}`)
+    await expect.poll(() => result(page)).toContain('If it keeps failing, backup stands in.')
+  })
+
+  test('does not say that a receiver is not notified if another route may escalate to it', async () => {
+    await using own = await pageFixture({
+      configuration: `
+route:
+  receiver: pager
+  routes:
+    - { receiver: lead, active_time_intervals: [past], continue: true }
+    - { matchers: [team="db"], escalate: [{ after: 10m, receiver: lead }] }
+    - { receiver: pager }
+time_intervals: [{ name: past, time_intervals: [{ years: ['2020'] }] }]
+receivers:
+${['pager', 'lead'].map((name) => `  - { name: ${name}, webhook_configs: [{ url: '${sink.url}' }] }`).join('\n')}`,
+    })
+    const { page } = await own.open('/routes?filter={team="db"}')
+    await expect.poll(() => result(page)).toMatch(/lead after 10 m .* Does not notify lead through this route /)
+    await page.goto(`${own.router.url}/#/routes?filter={team="web"}`)
+    await expect.poll(() => result(page)).toContain('Does not notify lead webhook')
+  })
 })
 
 test.each([

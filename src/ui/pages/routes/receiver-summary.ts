@@ -11,6 +11,8 @@ export interface ReceiverSummary {
   readonly notifies: boolean
   /** For a rota, that concerns the member who is on call. */
   readonly health: Health
+  /** As in the configuration, so it may be a rota. */
+  readonly fallback: string | undefined
 }
 
 /**
@@ -26,13 +28,14 @@ export function summarizeReceivers(
     const failing = rows.get(receiver)?.map(({ state }) => state === 'failing') ?? []
     return failing.includes(true) ? (failing.includes(false) ? 'partly failing' : 'failing') : 'working'
   }
-  const summaryOf = ({ name, integrations, onCall: member }: WireReceiverRecord): ReceiverSummary => {
+  const summaryOf = ({ name, integrations, onCall: member, fallback }: WireReceiverRecord): ReceiverSummary => {
     const onCall = isNow ? member : undefined
     const kinds = [...new Set(integrations.map((each) => each.name))].join(', ')
     // A receiver is often named after its only integration.
     const own = kinds === name ? '' : kinds || t`notifies no one`
     const text = onCall ? t`${onCall} is on call` : member ? t`rota` : own
-    return { text, notifies: member !== undefined || kinds !== '', health: healthOf(onCall ?? name) }
+    const notifies = member !== undefined || kinds !== ''
+    return { text, notifies, health: healthOf(onCall ?? name), fallback: fallback?.receiver }
   }
   return new Map(records.map((record) => [record.name, summaryOf(record)]))
 }

@@ -31,20 +31,28 @@ interface RoutingResultProps {
 /** A card for each answer. */
 export function RoutingResult({ answers, ...props }: RoutingResultProps) {
   const reached = new Set(answers.flatMap(({ result, receiver }) => (result === 'notified' ? receiver : [])))
+  // A step may reach anyone, as the member of a rota or as a fallback.
+  const escalating = answers.filter((each) => isSent(each) && props.routes.get(each.group.routeId)?.escalate.length)
+  const mayBeReached = ({ receiver, group }: RouteAnswer): boolean =>
+    reached.has(receiver) || escalating.some((each) => each.group !== group)
   return answers.map((answer) => (
     <AnswerCard
       key={`${answer.group.routeId} ${answer.receiver}`}
       answer={answer}
-      title={titleOf(answer, reached.has(answer.receiver))}
+      title={titleOf(answer, answer.result !== 'no integrations' && mayBeReached(answer))}
       {...props}
     />
   ))
 }
 
-function titleOf({ result, receiver }: RouteAnswer, isReachedOtherwise: boolean): string {
+function isSent({ result }: RouteAnswer): boolean {
+  return result !== 'suppressed' && result !== 'no integrations'
+}
+
+function titleOf({ result, receiver }: RouteAnswer, mayBeReached: boolean): string {
   if (result === 'notified') return t`Notifies ${receiver}`
   if (result === 'tried') return t`Tries to notify ${receiver}`
-  return isReachedOtherwise ? t`Does not notify ${receiver} through this route` : t`Does not notify ${receiver}`
+  return mayBeReached ? t`Does not notify ${receiver} through this route` : t`Does not notify ${receiver}`
 }
 
 interface AnswerCardProps extends Omit<RoutingResultProps, 'answers'> {
@@ -56,9 +64,10 @@ function AnswerCard({ answer, title, explanation, routes, receivers, isNow }: An
   const { group, delivery, receiver, fallbackFor, result } = answer
   const route = routes.get(group.routeId)
   const summary = receivers.get(receiver)
-  const isSent = result !== 'suppressed' && result !== 'no integrations'
-  const isFailing = isSent && summary !== undefined && summary.health !== 'working'
-  const fallback = fallbackFor === undefined ? group.fallbacks?.[0]?.receiver : undefined
+  const isFailing = isSent(answer) && summary !== undefined && summary.health !== 'working'
+  // Of a fallback that is a rota, the explanation has the member who is on call now.
+  const ownFallback = isNow ? group.fallbacks?.[0]?.receiver : summary?.fallback
+  const fallback = fallbackFor === undefined ? ownFallback : undefined
   // The focus scrolls to the row, and lets the keyboard go on from there.
   const show = (): void => route && document.getElementById(rowId(route))?.querySelector('a')?.focus()
   return (
@@ -90,7 +99,7 @@ function AnswerCard({ answer, title, explanation, routes, receivers, isNow }: An
           </p>
         )}
       </div>
-      {route !== undefined && isSent && result !== 'replaced' && <RouteFacts route={route} group={group} />}
+      {route !== undefined && isSent(answer) && result !== 'replaced' && <RouteFacts route={route} group={group} />}
     </TitledCard>
   )
 }

@@ -154,7 +154,9 @@ function suppressedText({ receiver = '', dueAt, onCall }: Partial<WireHistoryEnt
     dueAt === undefined
       ? t`${receiver} was not notified: ${cause}.`
       : t`The escalation to ${receiver}, due at ${dueAt}, was stopped: ${cause}.`
-  return onCall === undefined ? text : t`${text} ${onCall} was on call.`
+  if (onCall === undefined) return text
+  // A step's member is recorded before the step is due, and an override may put someone else on call until then.
+  return dueAt === undefined ? t`${text} ${onCall} was on call.` : t`${text} It was meant for ${onCall}.`
 }
 
 /** Says whose silence it was, and what has changed. */

@@ -71,7 +71,8 @@ test('only the steps that were still to come are stopped, and a rota names who w
   await server.until(900)
   await server.silence('AlertA', 60)
   await server.until(930)
-  const line = '12:15 The escalation to primary, due at 13:10, was stopped: silenced by test (test). b was on call.'
+  const line =
+    '12:15 The escalation to primary, due at 13:10, was stopped: silenced by test (test). It was meant for b.'
   expect(await server.causes()).toEqual([line])
   expect(await server.causes('--receiver=b')).toEqual([line])
 })

@@ -11,9 +11,9 @@ const essential: readonly unknown[] = ['groups', 'silences', 'schedules', 'rotas
 const transient: readonly unknown[] = ['explanations', 'linked-group'] satisfies QueryName[]
 
 /**
- * Whether an error says that the filter is invalid, that the object does not exist, or that the server lacks a feature. The same
- * status is a failure if the query has succeeded before, because its old data stays on the screen. So is any 403,
- * because every role may read all that the page keeps up to date.
+ * Whether an error says that the filter is invalid, that the object does not exist, or that the server lacks a feature.
+ * The same status is a failure if the query has succeeded before, because its old data stays on the screen. So is any
+ * 403, because every role may read all that the page keeps up to date.
  */
 export function isExpectedRefusal(error: unknown, query: Query, queries: QueryClient): boolean {
   if (!(error instanceof ApiError) || ![400, 404, 422].includes(error.status)) return false

@@ -65,13 +65,21 @@ test('it names who is paged after the acknowledgement, and removes only the ackn
   const shown = await get(`escalations/group?id=${link.split('/').at(-1)}`)
   await page.route('**/escalations/group?*', (route) => route.fulfill({ json: shown }))
   await acknowledge('bob', alerts.slice(1, 2))
-  await page.getByRole('button', { name: 'Remove acknowledgement of 2 alerts' }).first().click()
+  const writes: string[] = []
+  page.on('request', (request) => void (request.method() !== 'GET' && writes.push(request.method())))
+  await page.getByRole('button', { name: 'Remove acknowledgement of 2 alerts' }).first().dblclick()
   await page.getByText('Left out DiskFull db-2: already acknowledged by bob.').waitFor()
   const left = await get<WireAcknowledgement[]>('acknowledgements')
   expect(left.map(({ labels, createdBy }) => `${labels.instance} ${createdBy}`).sort()).toEqual([
     'db-2 bob',
     'db-3 ann',
   ])
+  await page.unrouteAll()
+  await page.reload()
+  await page.getByLabel('Your name').fill('cy')
+  await page.getByRole('button', { name: 'Acknowledge 1 alert' }).dblclick()
+  await page.getByText(/^Acknowledged DiskFull db-1/).waitFor()
+  expect(writes).toEqual(['DELETE', 'POST'])
   expect(opened.complaints).toEqual([])
 })
 

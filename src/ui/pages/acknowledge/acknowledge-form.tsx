@@ -73,7 +73,13 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
         <ChoiceGroup label={t`Duration`} isLabelHidden value={duration} onChange={setDuration} choices={choices} />
         <GroupChoice {...extent} />
         <div className={classes.buttons}>
-          <Button type="submit" form={formId} variant="primary" disabled={isPending}>
+          <Button
+            type="submit"
+            form={formId}
+            variant="primary"
+            disabled={isPending}
+            onClick={(event) => event.detail > 1 && event.preventDefault()}
+          >
             {plural(fingerprints.length, { one: 'Acknowledge # alert', other: 'Acknowledge # alerts' })}
           </Button>
           {escalate}

@@ -90,7 +90,7 @@ export function FiringAlerts({ alerts, firing, outOfBounds }: WireLinkedGroup) {
             {createdBy !== undefined && index < withinRole.length && (
               <div className={classes.changes}>
                 <Button onClick={change} disabled={!isListed}>{t`Change acknowledgement`}</Button>
-                <Button onClick={removeAlike}>
+                <Button onClick={(event) => event.detail <= 1 && removeAlike()}>
                   {alike.length === 1
                     ? t`Remove acknowledgement`
                     : plural(alike.length, {

@@ -38,7 +38,8 @@ test('from the question what would happen, to the history of the resolved alert'
   const labels = { alertname: 'DiskFull', team: 'db' }
   await using opened = await fixture.open('/routes?filter={alertname="DiskFull",team="db"}')
   const { page } = opened
-  await page.getByText(/^At the moment, db is not notified: silenced by ann: new disks, until /).waitFor()
+  await page.getByRole('heading', { name: /^Does not notify db/ }).waitFor()
+  await page.getByText(/^Silenced by ann: new disks, until /).waitFor()
 
   await fixture.fire({ labels, annotations: { summary: '95 % full' } })
   await page.goto(`${router.url}/#/alerts?silenced=true`)

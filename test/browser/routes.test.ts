@@ -360,7 +360,7 @@ test('the page and the command line show who is on call, and until when', async 
     'muted until Mon 29 Mar 07:00',
     'muted until Mon 5 Apr 07:00',
   ])
-  expect(await page.getByText('notified', { exact: true }).count()).toBe(1)
+  await expect.poll(() => page.getByText('notified', { exact: true }).count()).toBe(1)
   expect(await seriousFaults(page)).toEqual([])
   const { stdout } = await runCommand(['config', 'routes', `--alertmanager.url=${rota.router.url}`])
   expect(stdout.match(/\w+(?= until \d)/g)?.sort()).toEqual(['active', 'muted', 'muted'])

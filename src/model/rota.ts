@@ -23,6 +23,8 @@ export interface Rota {
    * `next_in`.
    */
   readonly position: number
+  /** The members whose receivers have been deleted. The last rotation has none of them. */
+  readonly deleted?: ReadonlySet<string>
 }
 
 /** Replaces the member `receiver` by the member `by` in every rota, from `startsAt` until before `endsAt`. */
@@ -110,6 +112,35 @@ export function membersOf({ rotations }: { readonly rotations: readonly Rotation
 export function membersFrom(rota: Rota, at: Instant): readonly string[] {
   const index = rota.rotations.findLastIndex(({ from }) => firstInstantOf(from, rota.location) <= at)
   return membersOf({ rotations: rota.rotations.slice(Math.max(index, 0)) })
+}
+
+/** Returns when the first rotation begins. */
+export function firstRotationAt({ rotations, location }: Rota): Instant {
+  return firstInstantOf(rotations[0].from, location)
+}
+
+/** Returns when the next rotation takes over from the one with this index. Infinite for the last. */
+export function endOfRotation({ rotations, location }: Rota, index: number): Instant {
+  const next = rotations[index + 1]
+  return next === undefined ? Number.POSITIVE_INFINITY : firstInstantOf(next.from, location)
+}
+
+/**
+ * Returns the rota with each slot of a deleted member given to the next member who exists, if need be of a later
+ * rotation. No other slot moves.
+ * @param now the rotations that have ended by this time stay as they are
+ */
+export function withoutDeleted(rota: Rota, now: Instant = Number.NEGATIVE_INFINITY): Rota {
+  const { deleted, rotations } = rota
+  if (deleted === undefined) return rota
+  const exists = (name: string): boolean => !deleted.has(name)
+  const staffed = rotations.map((rotation, index) => {
+    const { receivers } = rotation
+    if (receivers.every(exists) || endOfRotation(rota, index) <= now) return rotation
+    const first = membersOf({ rotations: rotations.slice(index) }).find(exists) as string // See `deleted`.
+    return { ...rotation, receivers: receivers.map((_, slot) => receivers.slice(slot).find(exists) ?? first) }
+  })
+  return { ...rota, rotations: staffed as [Rotation, ...Rotation[]] }
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import type { DecodeContext } from '../../platform/schema/decode-context.ts'
 import { type DecodedReceiver, hasIntegrations } from './schema/receiver-schema.ts'
+import { startOfRotation } from './schema/rota-schema.ts'
 
 /** @param suggest returns the hint for a name that no receiver has */
 export function checkRotas(
@@ -12,9 +13,13 @@ export function checkRotas(
   const byName = new Map(receivers.map((receiver) => [receiver.name, receiver]))
   for (const { name, rota } of receivers) {
     if (rota === undefined) continue
+    const lastStart = Math.max(...rota.rotations.map((each) => startOfRotation(each, rota)))
     for (const rotation of rota.rotations) {
+      // Whether it has ended depends on the time: see findDeletedMembers.
+      const mayHaveEnded = startOfRotation(rotation, rota) < lastStart
       for (const [index, member] of rotation.receivers.entries()) {
-        const problem = member === '' ? undefined : problemOfMember(member)
+        if (member === '' || (mayHaveEnded && !byName.has(member))) continue
+        const problem = problemOfMember(member)
         if (problem) context.diagnostics.report(context.positionOfItem(rotation, 'receivers', index), ...problem)
       }
     }
@@ -24,7 +29,11 @@ export function checkRotas(
 
   function problemOfMember(name: string): readonly [message: string, hint: string] | undefined {
     const member = byName.get(name)
-    if (member === undefined) return [`there is no receiver "${name}"`, suggest(name)]
+    if (member === undefined)
+      return [
+        `there is no receiver "${name}"`,
+        `${suggest(name)} If this member leaves, add a rotation without it, and keep its receiver until that begins.`,
+      ]
     if (member.rota !== undefined)
       return [`"${name}" is a rota, and so cannot be a member`, 'List its members instead.']
     if (hasIntegrations(member) || context.faultyKeysOf(member).size > 0) return undefined

@@ -8,6 +8,7 @@ import type { Clock } from '../../platform/event-loop/clock.ts'
 import { ConfigError, type Problem } from '../../platform/schema/config-error.ts'
 import type { CheckedConfig } from './checks/config-check.ts'
 import { findWarnings } from './checks/config-checks.ts'
+import { findDeletedMembers } from './checks/deleted-members.ts'
 import { findUnmatched } from './checks/files.ts'
 import { checkHttpClients } from './checks/http-clients.ts'
 import { findRotasWithoutLocation } from './checks/missing-locations.ts'
@@ -24,7 +25,8 @@ export interface LoadOptions {
    * With 'start', the default, certificates that are invalid or missing are errors, because Alertmanager would not
    * start. With 'check', they are warnings, because `amtool check-config` ignores them. Any other missing file causes a
    * warning, but with 'check' only if its folder exists. Otherwise, the file is probably on another machine.
-   * 'reload' is like 'start', except that only a start accepts a rota whose time zone is ambiguous.
+   * 'reload' is like 'start', except that only a start accepts a rota whose time zone is ambiguous, or that lacks a
+   * member's receiver before its rotation has ended.
    */
   readonly purpose?: 'start' | 'reload' | 'check'
   /** Whether the warnings also have hints. */
@@ -197,7 +199,9 @@ async function findProblemsByPurpose(
         })
       : diagnostics.locate('error', finding),
   )
-  const ofRotas = findRotasWithoutLocation({ ...decoded, now: clock.now() }, purpose === 'start' ? 'warning' : 'error')
+  const ofRotas = [findRotasWithoutLocation, findDeletedMembers].flatMap((find) =>
+    find({ ...decoded, now: clock.now() }, purpose === 'start' ? 'warning' : 'error'),
+  )
   return [...ofClients, ...ofRotas]
 }
 

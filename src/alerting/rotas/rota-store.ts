@@ -10,6 +10,7 @@ import {
   dutyAt,
   isDuring,
   isSuperseded,
+  membersOf,
   type Override,
   overridesOf,
   type Period,
@@ -17,6 +18,7 @@ import {
   type Rota,
   type Shift,
   shiftsFrom,
+  withoutDeleted,
 } from '../../model/rota.ts'
 import { type Duration, day, type Instant, second } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
@@ -60,10 +62,12 @@ interface RotaStoreOptions {
   readonly isAlone: () => boolean
 }
 
-/** A rota with the overrides that can affect it. */
+/** A rota with the overrides that can affect it. Neither names a deleted receiver, whatever the clock says. */
 interface RotaView {
   readonly rota: Rota
   readonly overrides: readonly Override[]
+  /** The same with the deleted receivers, which the past still has. */
+  readonly written: Pick<RotaView, 'rota' | 'overrides'>
   readonly replacements: readonly string[]
   /** Recent results of `dutyAt`, each with the period for which it is right. */
   readonly duties: (Period & { readonly duty: Shift })[]
@@ -73,6 +77,10 @@ export class RotaStore {
   readonly #options: RotaStoreOptions
   readonly #records: RecordCollection<StoredOverride>
   #rotas: ReadonlyMap<string, Rota> = new Map()
+  /** The same rotas without their deleted members. */
+  #staffed: ReadonlyMap<string, Rota> = new Map()
+  /** The members of all of these. */
+  #members: ReadonlySet<string> = new Set()
   /** For each override that has been looked at: why the configuration does not allow it. */
   #mismatches = new WeakMap<Override, Mismatch | undefined>()
   /** By the names of the rotas. Cleared at each change. */
@@ -117,6 +125,8 @@ export class RotaStore {
     const before = new Map(this.#rotas.keys().map((name) => [name, this.resolve(name, now)]))
     if (describe(rotas) !== describe(this.#rotas)) this.#revise()
     this.#rotas = rotas
+    this.#staffed = new Map(Array.from(rotas, ([name, rota]) => [name, withoutDeleted(rota)]))
+    this.#members = new Set(this.#staffed.values().flatMap(membersOf))
     this.#mismatches = new WeakMap()
     this.#views.clear()
     for (const [rota, previous] of before) {
@@ -142,7 +152,10 @@ export class RotaStore {
     return named === receiver || this.resolve(named, at) === receiver
   }
 
-  /** Returns who is on call at a time, and since and until when. Undefined if the receiver is not a rota. */
+  /**
+   * Returns who is on call at a time, and since and until when. That is a receiver that exists, even in the past.
+   * Undefined if the receiver is not a rota.
+   */
   dutyAt(name: string, at: Instant): Shift | undefined {
     const view = this.#viewOf(name)
     if (view === undefined) return undefined
@@ -165,15 +178,19 @@ export class RotaStore {
   }
 
   /**
-   * Yields the shifts of a rota from a time on, which may have no end. Yields nothing for another receiver.
+   * Yields the shifts of a rota from a time on, which may have no end. Yields nothing for another receiver. The
+   * shifts of an ended rotation may be those of deleted receivers.
    * @param assumed an override that counts as if it had just been added
    */
   *shifts(name: string, from: Instant, assumed?: Pick<Override, 'receiver' | 'by' | keyof Period>): Generator<Shift> {
     const view = this.#viewOf(name)
     if (view === undefined) return
     const added = assumed && { ...assumed, id: '', createdBy: '', createdAt: Number.MAX_SAFE_INTEGER }
-    const overrides = added ? overridesOf(view.rota, [...this.#inForce(), added]) : view.overrides
-    yield* shiftsFrom(view.rota, overrides, from)
+    const { rota } = view.written
+    const overrides = added ? overridesOf(rota, [...this.#inForce(), added]) : view.written.overrides
+    const now = this.#options.clock.now()
+    const possible = overrides.filter(({ by, endsAt }) => endsAt <= now || this.#members.has(by))
+    yield* shiftsFrom(withoutDeleted(rota, now), possible, from)
   }
 
   /** Returns the next time after `at` at which a slot or an override begins or ends. Infinite if there are no rotas. */
@@ -220,7 +237,7 @@ export class RotaStore {
     const createdAt = Math.max(now, ...others.map((other) => other.createdAt + 1))
     const override = { ...input, startsAt: Math.max(input.startsAt, now), id: randomUUID(), createdAt }
     const mistake =
-      findMismatch(override, this.#rotas)?.problem ??
+      findMismatch(override, this.#staffed)?.problem ??
       (override.endsAt <= override.startsAt ? 'an override must end after its start, and in the future' : undefined)
     if (mistake !== undefined) return { refusal: mistake }
     const near = this.#inForceDuring(override)
@@ -264,7 +281,13 @@ export class RotaStore {
     const rota = this.#rotas.get(name)
     if (rota === undefined || this.#views.has(name)) return this.#views.get(name)
     const overrides = overridesOf(rota, this.#inForce())
-    const view = { rota, overrides, replacements: [...new Set(overrides.map(({ by }) => by))], duties: [] }
+    const view = {
+      rota: this.#staffed.get(name) as Rota, // It has the same keys.
+      overrides: overrides.filter(({ by }) => this.#members.has(by)),
+      written: { rota, overrides },
+      replacements: [...new Set(overrides.map(({ by }) => by))],
+      duties: [],
+    }
     this.#views.set(name, view)
     return view
   }

@@ -2,9 +2,9 @@
 
 import { hash } from 'node:crypto'
 import type { RotaStore } from '../../alerting/rotas/rota-store.ts'
-import type { Period, Shift } from '../../model/rota.ts'
+import { firstRotationAt, type Period, type Shift } from '../../model/rota.ts'
 import { day, hour, type Instant, second } from '../../model/time/instant.ts'
-import { firstInstantOf } from '../../model/time/zoned-time.ts'
+import { timestampOf } from '../../model/time/timestamp.ts'
 
 export type ShiftOfRota = Shift & { readonly rota: string }
 
@@ -12,6 +12,8 @@ interface CalendarOptions {
   readonly name: string
   /** Takes the place of a start or an end that is not in sight. */
   readonly period: Period
+  /** When the first rotation of each rota begins. */
+  readonly firstRotations: ReadonlyMap<string, Instant>
   /** See `RotaStore.revision`. Some calendars ignore a changed event unless its SEQUENCE has grown. */
   readonly revision: number
   readonly now: Instant
@@ -19,13 +21,16 @@ interface CalendarOptions {
 
 /** Returns the text of the calendar. */
 export async function calendarOf(shifts: readonly ShiftOfRota[], options: CalendarOptions): Promise<string> {
-  const { name, period, revision, now } = options
+  const { name, period, firstRotations, revision, now } = options
   const { default: ical, escape: escaped, ICalEventTransparency } = await import('ical-generator')
   const events = shifts.flatMap(({ rota, receiver, insteadOf, ...shift }) => {
-    const { startsAt, endsAt } = boundedBy(shift, period)
+    const { startsAt: listedStart, endsAt } = boundedBy(shift, period)
+    const first = firstRotations.get(rota) ?? listedStart
+    // Before the first rotation, only the present and later shifts are shown, because their members will be paged.
+    const startsAt = first <= now || endsAt <= now ? Math.max(listedStart, first) : listedStart
     // A calendar has whole seconds, and an event must end after its start.
-    if (Math.floor(startsAt / second) === Math.floor(endsAt / second)) return []
-    const start = Number.isFinite(shift.startsAt) ? new Date(startsAt).toISOString() : ''
+    if (Math.floor(startsAt / second) >= Math.floor(endsAt / second)) return []
+    const start = Number.isFinite(shift.startsAt) ? new Date(listedStart).toISOString() : ''
     return {
       // With the same id, a calendar updates the event of a shift that an override has changed.
       id: `${hash('sha256', `${start} ${rota}`).slice(0, 32)}@tocsin`,
@@ -38,8 +43,11 @@ export async function calendarOf(shifts: readonly ShiftOfRota[], options: Calend
       transparency: ICalEventTransparency.TRANSPARENT,
     }
   })
-  // The library escapes the texts of events, but not the name.
-  return `${ical({ name: escaped(name, false), prodId: '//Tocsin//Rotas//EN', ttl: hour / second, events })}\r\n`
+  const starts = Array.from(firstRotations, ([rota, at]) => `${rota} ${timestampOf(at).text}`).join(', ')
+  const description = `Past shifts are not listed before a rota's first rotation${starts && `: ${starts}`}.`
+  // The library escapes the texts of events, but not those of the calendar.
+  const texts = { name: escaped(name, false), description: escaped(description, false) }
+  return `${ical({ ...texts, prodId: '//Tocsin//Rotas//EN', ttl: hour / second, events })}\r\n`
 }
 
 /**
@@ -49,7 +57,7 @@ export async function calendarOf(shifts: readonly ShiftOfRota[], options: Calend
 export function* pastShifts(rotas: Pick<RotaStore, 'all' | 'shifts'>, name: string, now: Instant): Generator<Shift> {
   const rota = rotas.all.get(name)
   if (rota === undefined) return
-  const since = Math.max(now - 366 * day, firstInstantOf(rota.rotations[0].from, rota.location))
+  const since = Math.max(now - 366 * day, firstRotationAt(rota))
   let [shift] = rotas.shifts(name, now)
   while (shift !== undefined && shift.startsAt > since) {
     ;[shift] = rotas.shifts(name, shift.startsAt - 1)

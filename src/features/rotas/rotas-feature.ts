@@ -67,7 +67,7 @@ export function rotasFeature(needs: Needs): Contribution {
       read(): WireRotas {
         const all = Array.from(rotas.all, ([name, rota]) => ({
           name,
-          members: membersFrom(rota, clock.now()),
+          members: membersFrom(rota, clock.now()).filter((member) => !rota.deleted?.has(member)),
           onCall: rotas.resolve(name, clock.now()),
         }))
         const ignored = ignoredOverrides().map((each) => wireOverride(each, rotas))

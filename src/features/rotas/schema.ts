@@ -11,6 +11,7 @@ export const WireShift = w.component('Shift', 'A time in which one member of a r
   insteadOf: w.optional(w.text, 'The member whose shift it is, if an override has replaced that member.'),
   startsAt: w.time,
   endsAt: w.about(w.time, 'Not included. If no one else is ever on call, the shift is cut to the requested time.'),
+  firstRotationAt: w.optional(w.time, "When the rota's first rotation begins, if that is after `startsAt`. The time before it does not count as hours on call."),
 })
 export type WireShift = w.Json<typeof WireShift>
 

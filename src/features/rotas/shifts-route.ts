@@ -6,8 +6,8 @@ import { errorResponse } from '../../api/response/api-response.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { defineRoute, type TocsinRoute, timeParameter } from '../../api/tocsin/tocsin-route.ts'
 import * as w from '../../api/wire.ts'
-import { membersOf, type Period, type Shift } from '../../model/rota.ts'
-import { day } from '../../model/time/instant.ts'
+import { firstRotationAt, membersOf, type Period, type Shift } from '../../model/rota.ts'
+import { day, type Instant } from '../../model/time/instant.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { Services } from '../feature.ts'
 import { boundedBy, calendarOf, pastShifts, type ShiftOfRota } from './calendar.ts'
@@ -52,13 +52,11 @@ export function shiftsRoute({
       const { receiver, from = clock.now(), to = from + 366 * day, replace, by, format } = query
       if (to <= from) return errorResponse(400, 'to must be later than from')
       if (!replace !== !by) return errorResponse(400, 'replace and by need each other')
-      const names = [...rotas.all].flatMap(([name, rota]) =>
-        receiver === undefined ||
-        receiver === name ||
-        [...membersOf(rota), ...rotas.replacementsIn(name)].includes(receiver)
-          ? name
-          : [],
+      const chosen = [...rotas.all].filter(([name, rota]) =>
+        [undefined, name, ...membersOf(rota), ...rotas.replacementsIn(name)].includes(receiver),
       )
+      const names = chosen.map(([name]) => name)
+      const firstRotations = new Map(chosen.map(([name, rota]) => [name, firstRotationAt(rota)]))
       if (receiver !== undefined && names.length === 0) {
         const known =
           rotas.all.size === 0 ? 'the configuration has no rota' : `the rotas are: ${[...rotas.all.keys()].join(', ')}`
@@ -74,9 +72,15 @@ export function shiftsRoute({
       })
       const all = await runWithinBudget(listing, scheduler.startJob())
       const shifts = all.filter((shift) => [undefined, shift.rota, shift.receiver].includes(receiver))
-      if (format !== 'ics') return { json: shifts.map((shift) => wireShift(shift, period)) }
+      if (format !== 'ics') return { json: shifts.map((shift) => wireShift(shift, period, firstRotations)) }
       const name = receiver === undefined ? 'On call' : `On call: ${receiver}`
-      const body = await calendarOf(shifts, { name, period, revision: rotas.revision, now: clock.now() })
+      const body = await calendarOf(shifts, {
+        name,
+        period,
+        firstRotations,
+        revision: rotas.revision,
+        now: clock.now(),
+      })
       return { status: 200, body, headers: { 'content-type': 'text/calendar; charset=utf-8' } }
     },
   })
@@ -99,13 +103,19 @@ function* listShifts(
   return shifts
 }
 
-function wireShift({ rota, receiver, insteadOf, ...shift }: ShiftOfRota, period: Period): WireShift {
+function wireShift(
+  { rota, receiver, insteadOf, ...shift }: ShiftOfRota,
+  period: Period,
+  firstRotations: ReadonlyMap<string, Instant>,
+): WireShift {
   const { startsAt, endsAt } = boundedBy(shift, period)
+  const first = firstRotations.get(rota) ?? startsAt
   return {
     rota,
     receiver,
     ...(insteadOf !== undefined && { insteadOf }),
     startsAt: isoTime(startsAt),
     endsAt: isoTime(endsAt),
+    ...(startsAt < first && { firstRotationAt: isoTime(first) }),
   }
 }

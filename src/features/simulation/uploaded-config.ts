@@ -2,6 +2,7 @@
 // looked for, and it sees no environment variables.
 
 import { checksOfText, findWarnings } from '../../alerting/config/checks/config-checks.ts'
+import { findDeletedMembers } from '../../alerting/config/checks/deleted-members.ts'
 import { findRotasWithoutLocation } from '../../alerting/config/checks/missing-locations.ts'
 import { type Config, type DecodedConfig, decodeConfig } from '../../alerting/config/config.ts'
 import { matchesPattern } from '../../alerting/config/glob.ts'
@@ -89,7 +90,7 @@ export async function checkUpload(upload: Upload, now: Instant): Promise<WireCon
       isForStart: false,
       isExpanded: upload.expandsEnvironment,
     }
-    const errors = findRotasWithoutLocation(checked, 'error')
+    const errors = [...findRotasWithoutLocation(checked, 'error'), ...findDeletedMembers(checked, 'error')]
     if (errors.length > 0) throw new ConfigError(errors)
     const routes = routeTree({ config: () => withPartsInForce(decoded, upload) })
     return {

@@ -43,6 +43,14 @@ test('`rota --hours` counts the parts of shifts within the period, by real hours
   ])
 })
 
+test('`rota --hours` counts nothing before the first rotation, and says so', async () => {
+  const { stdout, stderr } = await run('rota primary --hours --from=2026-11-01 --to=2027-01-05T08:00:00Z -o json')
+  expect(JSON.parse(stdout)).toEqual([{ rota: 'primary', receiver: 'on-call-a', hours: 24 }])
+  expect(stderr).toMatch(/^No hours are counted for primary before its first rotation begins, at 2027-01-0.*\n$/)
+  expect((await run('rota primary --hours --from=2027-01-04T08:00:00Z')).stderr).toBe('')
+  expect((await run('rota primary --from=2026-12-30')).stdout.match(/before the first rotation/g)).toHaveLength(1)
+})
+
 test('an independent parser reads the same year of shifts from the calendar', async () => {
   const query = 'receiver=primary&from=2027-01-04T08:00:00Z&to=2028-01-04T08:00:00Z'
   const listed = (await (await shifts(query)).json()) as WireShift[]

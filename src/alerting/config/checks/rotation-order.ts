@@ -1,8 +1,7 @@
 // Finds rotations whose date is probably mistyped.
 
-import { Location } from '../../../formats/go/time/location.ts'
-import { parseLocalTime } from '../../../model/time/zoned-time.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
+import { startOfRotation } from '../schema/rota-schema.ts'
 import type { CheckedConfig } from './config-check.ts'
 
 /**
@@ -10,8 +9,9 @@ import type { CheckedConfig } from './config-check.ts'
  * never applies.
  */
 export function* checkRotationOrder({ decoded, context }: CheckedConfig): Generator<Finding> {
-  for (const { rotations, location = Location.utc } of decoded.receivers.flatMap(({ rota }) => rota ?? [])) {
-    const starts = rotations.map(({ from }) => parseLocalTime(from, location)?.first ?? 0)
+  for (const rota of decoded.receivers.flatMap(({ rota }) => rota ?? [])) {
+    const { rotations } = rota
+    const starts = rotations.map((each) => startOfRotation(each, rota))
     for (const [index, rotation] of rotations.entries()) {
       if ((starts[index] ?? 0) >= (starts[index - 1] ?? 0)) continue
       yield {

@@ -1,10 +1,11 @@
 // Makes one configuration of the main file and its parts.
 
+import type { Rota } from '../../../model/rota.ts'
 import { alertRulesOf } from '../alert-rules.ts'
 import { type Config, type DecodedConfig, once, printConfig } from '../config.ts'
 import { configHash } from '../config-hash.ts'
 import { receiversInUse } from '../receiver-references.ts'
-import { type ReceiverConfig, receiverConfigOf } from '../schema/receiver-schema.ts'
+import { type DecodedReceiver, type ReceiverConfig, receiverConfigOf } from '../schema/receiver-schema.ts'
 import { rotasAmong } from '../schema/rota-schema.ts'
 import type { Part, PartOutcome } from './part.ts'
 import { mergeRules } from './part-rules.ts'
@@ -29,11 +30,17 @@ export function mergeParts(
     expandedValues: [...config.expandedValues, ...parts.flatMap((part) => part.variables?.secrets ?? [])],
     templateSet: mergeTemplates(config.templateSet, parts),
     receivers: [...config.receivers, ...parts.flatMap(receiversOf)],
-    rotas: rotasAmong(receivers),
+    rotas: new Map([...config.rotas, ...parts.flatMap((part) => rotasOf(part, complete.receivers))]),
     receiversInUse: receiversInUse(merged),
     warnings: [...config.warnings, ...parts.flatMap(({ warnings }) => warnings)],
     parts: outcomes,
   })
+}
+
+/** A member that was deleted from one file is not the receiver of the same name in another part. */
+function rotasOf({ receivers }: Part, ofMain: readonly DecodedReceiver[]): readonly (readonly [string, Rota])[] {
+  const own = new Set(receivers.flatMap(({ name, rota }) => (rota === undefined ? [] : name)))
+  return own.size === 0 ? [] : [...rotasAmong([...ofMain, ...receivers])].filter(([name]) => own.has(name))
 }
 
 function receiversOf({ receivers }: Part): readonly ReceiverConfig[] {

@@ -1,7 +1,7 @@
 // The schema of a receiver's `rota`.
 
 import { Location } from '../../../formats/go/time/location.ts'
-import type { Rota, Rotation } from '../../../model/rota.ts'
+import { membersOf, type Rota, type Rotation } from '../../../model/rota.ts'
 import { type Duration, day, second } from '../../../model/time/instant.ts'
 import { parseLocalTime } from '../../../model/time/zoned-time.ts'
 import { member } from '../../../platform/schema/field.ts'
@@ -18,9 +18,11 @@ const maxNotices = 10
 const rotationMembers = {
   from: member(text, "When the first member's turn begins, in the rota's `location`, such as `2027-01-04 09:00`."),
   every: member(duration, 'How long each shift lasts in local clock time, such as `7d` or `12h`.'),
-  receivers: member(listOrEmpty(text), 'The members, in the order they take turns. A name may appear more than once.', {
-    flow: true,
-  }),
+  receivers: member(
+    listOrEmpty(text),
+    'The members, in the order they take turns. A name may appear more than once. Once the rotation has ended, their receivers may be deleted.',
+    { flow: true },
+  ),
 }
 
 const rotation = object('a rotation', rotationMembers, {
@@ -106,20 +108,29 @@ export const rotaField = object('a rota', rotaMembers, {
   },
 })
 
-/** Returns the rotas among valid receivers, by name. */
+/** Returns when a rotation begins, as `Rotation.from`. */
+export function startOfRotation({ from }: { readonly from: string }, { location = Location.utc }: DecodedRota): number {
+  return parseLocalTime(from, location)?.first ?? 0
+}
+
+/** Returns the rotas among valid receivers, by name. A member that is not among the receivers counts as deleted. */
 export function rotasAmong(
   receivers: readonly { readonly name: string; readonly rota?: DecodedRota | undefined }[],
 ): ReadonlyMap<string, Rota> {
   const decoded = new Map(receivers.flatMap(({ name, rota }) => (rota ? [[name, rota]] : [])))
-  const build = ({ nextIn, rotations, location = Location.utc }: DecodedRota): Rota => {
+  const names = new Set(receivers.map(({ name }) => name))
+  const build = (rota: DecodedRota): Rota => {
+    const { nextIn, rotations, location = Location.utc } = rota
     const other = decoded.get(nextIn)
     if (other !== undefined) {
       const followed = build(other)
       return { ...followed, position: followed.position + 1 }
     }
-    const parsed = rotations.map((each) => ({ ...each, from: parseLocalTime(each.from, location)?.first ?? 0 }))
+    const parsed = rotations.map((each) => ({ ...each, from: startOfRotation(each, rota) }))
+    const deleted = new Set(membersOf({ rotations: parsed })).difference(names)
     // The schema has ensured that there is a rotation.
-    return { location, position: 0, rotations: parsed.sort((a, b) => a.from - b.from) as [Rotation, ...Rotation[]] }
+    const sorted = parsed.sort((a, b) => a.from - b.from) as [Rotation, ...Rotation[]]
+    return { location, position: 0, rotations: sorted, ...(deleted.size > 0 && { deleted }) }
   }
   return new Map(Array.from(decoded, ([name, rota]) => [name, build(rota)]))
 }

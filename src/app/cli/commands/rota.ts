@@ -35,15 +35,17 @@ export const rota = defineCommand({
       const query = Object.entries({ receiver, ...period }).filter((pair): pair is [string, string] => !!pair[1])
       return api.get<readonly WireShift[]>('api/tocsin/v1/shifts', 'list', query)
     }
+    const time = localTimes(flags)
     if (flags.hours) {
-      const totals = await hoursOnCall(list, { from: after, to: Date.parse(to) })
+      const { totals, lateStarts } = await hoursOnCall(list, { from: after, to: Date.parse(to) })
       const rowOf = ({ rota, receiver, hours }: Total) => [rota, receiver, `${hours}`].map(singleLine)
       const blockOf = ({ rota, receiver, hours }: Total) => [`${styled('bold', rota)}  ${receiver}  hours: ${hours}`]
       printList(totals, { header: ['Rota', 'On Call', 'Hours'], rowOf, blockOf }, { flags, io })
+      for (const [rota, at] of lateStarts)
+        io.stderr(`No hours are counted for ${singleLine(rota)} before its first rotation begins, at ${time(at)}.\n`)
       return 0
     }
     const shifts = await list({ from, to })
-    const time = localTimes(flags)
     const rowOf = (each: WireShift): readonly string[] =>
       [each.rota, each.receiver, time(each.startsAt), time(each.endsAt), noteOf(each, now)].map(singleLine)
     const blockOf = (each: WireShift): readonly string[] => {
@@ -59,9 +61,15 @@ export const rota = defineCommand({
   },
 })
 
-function noteOf({ insteadOf, startsAt, endsAt }: WireShift, now: Instant): string {
+function noteOf({ insteadOf, startsAt, endsAt, firstRotationAt }: WireShift, now: Instant): string {
   const isNow = Date.parse(startsAt) <= now && now < Date.parse(endsAt)
-  return [isNow && 'now', insteadOf !== undefined && `instead of ${insteadOf}`].filter(Boolean).join(', ')
+  const isEarly = firstRotationAt !== undefined && Date.parse(endsAt) <= Date.parse(firstRotationAt)
+  const notes = [
+    isNow && 'now',
+    insteadOf !== undefined && `instead of ${insteadOf}`,
+    isEarly && 'before the first rotation',
+  ]
+  return notes.filter(Boolean).join(', ')
 }
 
 interface Total {
@@ -70,23 +78,30 @@ interface Total {
   readonly hours: number
 }
 
-/** Sums up the parts of the shifts that lie within a period, for each member of each rota. */
+/**
+ * Sums up the parts of the shifts that lie within a period, for each member of each rota. `lateStarts` has the first
+ * rotation of each rota whose earlier time was left out.
+ */
 async function hoursOnCall(
   list: (period: Readonly<Record<'from' | 'to', string>>) => Promise<readonly WireShift[]>,
   { from, to }: Readonly<Record<'from' | 'to', Instant>>,
-): Promise<readonly Total[]> {
+): Promise<{ readonly totals: readonly Total[]; readonly lateStarts: ReadonlyMap<string, string> }> {
+  const lateStarts = new Map<string, string>()
   const totals = new Map<string, { rota: string; receiver: string; length: Duration }>()
   // A response has a limited number of shifts, so each month has its own request.
   for (let first = from; first === from || first < to; first += 30 * day) {
     const last = Math.min(first + 30 * day, to)
-    for (const { rota, receiver, startsAt, endsAt } of await list({ from: wireTime(first), to: wireTime(last) })) {
+    const shifts = await list({ from: wireTime(first), to: wireTime(last) })
+    for (const { rota, receiver, startsAt, endsAt, firstRotationAt } of shifts) {
+      if (firstRotationAt !== undefined && Date.parse(firstRotationAt) > first) lateStarts.set(rota, firstRotationAt)
       const key = JSON.stringify([rota, receiver])
-      const length = Math.min(Date.parse(endsAt), last) - Math.max(Date.parse(startsAt), first)
-      totals.set(key, { rota, receiver, length: length + (totals.get(key)?.length ?? 0) })
+      const length = Math.min(Date.parse(endsAt), last) - Math.max(Date.parse(firstRotationAt ?? startsAt), first)
+      if (length > 0) totals.set(key, { rota, receiver, length: length + (totals.get(key)?.length ?? 0) })
     }
   }
   const sorted = [...totals].sort(([one], [other]) => (one < other ? -1 : 1))
-  return sorted.map(([, { length, ...member }]) => ({ ...member, hours: Number((length / hour).toFixed(2)) }))
+  const inHours = sorted.map(([, { length, ...member }]) => ({ ...member, hours: Number((length / hour).toFixed(2)) }))
+  return { totals: inHours, lateStarts }
 }
 
 function withMidnight(time: string): string {

@@ -60,6 +60,11 @@ test.each([
   ['receivers: [{ name: a, acknowledge_links: true }]', '--config.overlay='],
   ['routes: [{ escalate: [] }]', '--config.overlay='],
   ['config_file: a.yml\ntests: [{ alerts: [] }]', 'Run it with: tocsin test '],
+  ['routes: [{ receiver: a }]\nreceivers: [{ name: a, webhook_configs: [{ url: x }] }]', 'Check the main file'],
+  ['routes: [{ receiver: a, mathcers: [] }]', 'Check the main file'],
+  ['inhibit_rules: [{ equal: [a] }]', 'Check the main file'],
+  ['routes: [{ escalate: [] }]', 'if it is a part'],
+  ['global: {}\nroutes: [{ receiver: a, group_by: [a] }]', 'Did you mean "route"?'],
   ['receivers: [{ name: a }]', 'Add a route'],
   ['routes: { receiver: a }', 'Did you mean "route"?'],
 ])('check-config of %j', async (text, advice) => {

@@ -55,7 +55,7 @@ groups:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Requests to Kubernetes fail, so changes of AlertmanagerConfig resources are missed{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
           description: Check the API server and the service account's permissions.
       - alert: TocsinNotificationsFailing
-        expr: sum by (job, instance, integration) (rate(alertmanager_notifications_failed_total[10m])) > 0 and on (job, instance) tocsin_problem{rule="TocsinNotificationsFailing"} == 1
+        expr: tocsin_receiver_failing == 1
         for: 5m
         labels:
           severity: critical
@@ -63,7 +63,7 @@ groups:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Notifications fail{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
           description: Fix the receiver's error, shown on the Status tab.
       - alert: TocsinDeadLetters
-        expr: tocsin_dead_letters > 0
+        expr: tocsin_receiver_dead_letters > 0
         for: 5m
         labels:
           severity: warning

@@ -13,6 +13,8 @@ const idleGauges: Readonly<Record<string, readonly string[]>> = {
   tocsin_kubernetes_up: [],
   tocsin_schedules: ['state'],
   tocsin_fallback_active: ['receiver'],
+  tocsin_receiver_failing: ['receiver', 'integration'],
+  tocsin_receiver_dead_letters: ['receiver'],
   tocsin_on_call: ['rota', 'receiver'],
 }
 

@@ -28,6 +28,9 @@ const discovered = 'prometheus_notifications_alertmanagers_discovered'
 /** For how long a bug counts as a problem. One that occurs at every flush stays so with a usual `group_interval`. */
 export const bugWindow: Duration = 15 * minute
 
+/** For how long a failed notification keeps its receiver's rule active, unless the receiver works again. */
+export const failureWindow: Duration = 10 * minute
+
 /** What a server knows of itself, by the names of the rules. */
 export const conditions = {
   TocsinAlertsRefused: {
@@ -74,7 +77,7 @@ export const conditions = {
     summary: 'Notifications fail',
     advice: "Fix the receiver's error, shown on the Status tab.",
     for: '5m',
-    expr: 'sum by (job, instance, integration) (rate(alertmanager_notifications_failed_total[10m])) > 0 and on (job, instance) tocsin_problem{rule="TocsinNotificationsFailing"} == 1',
+    expr: 'tocsin_receiver_failing == 1',
   },
   // The failure behind a dead letter pages as TocsinNotificationsFailing.
   TocsinDeadLetters: {
@@ -82,7 +85,7 @@ export const conditions = {
     summary: 'Notifications were not delivered, and are kept as dead letters',
     advice: '`tocsin dead-letter` lists them. Fix the cause, then resend or discard them.',
     for: '5m',
-    expr: 'tocsin_dead_letters > 0',
+    expr: 'tocsin_receiver_dead_letters > 0',
   },
   TocsinFallbackActive: {
     severity: 'warning',

@@ -320,6 +320,8 @@ test.concurrent.for(Object.entries(drills))('%s', async ([rule, { servers, headi
   const found = (selector: string) => expect.poll(() => prometheus.query(selector), long).not.toHaveLength(0)
   await found(`ALERTS{alertname="${rule}", job="alertmanager", instance="${instance}"}`)
   await found(`tocsin_problem{rule="${rule}", instance="${instance}"} == 1`)
+  if (['TocsinNotificationsFailing', 'TocsinDeadLetters'].includes(rule))
+    await found(`ALERTS{alertname="${rule}", receiver="refusing"}`)
   // One failure pages once.
   const pages = `count by (alertname) (ALERTS{severity="critical", instance="${instance}"})`
   await expect.poll(async () => (await prometheus.query(pages)).length, long).toBeLessThan(2)

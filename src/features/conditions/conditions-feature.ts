@@ -7,6 +7,7 @@ import { type Duration, second } from '../../model/time/instant.ts'
 import type { Timer } from '../../platform/event-loop/clock.ts'
 import { gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
+import { failingReceivers } from './failing-receivers.ts'
 import { findProblems, type ProblemSources } from './find-problems.ts'
 import { RecentBugs } from './recent-bugs.ts'
 import { WireProblems } from './schema.ts'
@@ -94,6 +95,7 @@ export function conditionsFeature(needs: ProblemSources & Pick<Services, 'bus' |
           return names.map((rule) => ({ labels: { rule }, value: Number(found[rule] !== undefined) }))
         },
       }),
+      failingReceivers(needs),
     ],
     operation: { fields: WireProblems.entries, read: () => ({ problems: current() }) },
     start() {

@@ -2,6 +2,7 @@
 
 import { operationOf } from '../../api/tocsin/operation.ts'
 import type { Problems } from '../../model/conditions.ts'
+import type { IntegrationRef } from '../../model/integration-name.ts'
 import { maxResendWait } from '../../model/longest-waits.ts'
 import { minute } from '../../model/time/instant.ts'
 import type { Services } from '../feature.ts'
@@ -15,10 +16,7 @@ export function findProblems({ clock, api, coordinator, membership, webConfig, i
   const isRecent = (lastEnded?.at ?? 0) + maxResendWait + minute > clock.now()
   const receivers = [...coordinator.current.receivers]
   const failing = receivers.filter(([receiver, integrations]) =>
-    integrations.some(({ name, index }) => {
-      const { lastSent, lastFailed } = api.integrationRecord({ receiver, name, index })
-      return lastFailed !== undefined && !lastFailed.isPartial && lastFailed.at > (lastSent?.at ?? 0)
-    }),
+    integrations.some(({ name, index }) => isFailing({ receiver, name, index }, api)),
   )
   const replaced = receivers.filter(([name]) => coordinator.deliveries.fallbacks.standsInSince(name) !== undefined)
   return {
@@ -38,6 +36,12 @@ export function findProblems({ clock, api, coordinator, membership, webConfig, i
     TocsinClockWrong: cluster?.clockOffset === undefined ? undefined : `by ${-cluster.clockOffset} s`,
     ...Object.assign({}, ...installed.all.map((feature) => feature.problems?.())),
   }
+}
+
+/** Whether the last notification of an integration has failed entirely, and nothing has repaired it since. */
+export function isFailing(integration: IntegrationRef, api: ProblemSources['api']): boolean {
+  const { lastSent, lastFailed } = api.integrationRecord(integration)
+  return lastFailed !== undefined && !lastFailed.isPartial && lastFailed.at > (lastSent?.at ?? 0)
 }
 
 function listOf(names: readonly string[] = []): string | undefined {

@@ -27,6 +27,15 @@ export function deadLettersFeature({ logger, coordinator, options, ...needs }: N
     help: 'How many undelivered notifications are kept.',
     read: () => store.list().length,
   })
+  const keptByReceiver = gauge({
+    name: 'tocsin_receiver_dead_letters',
+    help: 'How many undelivered notifications are kept, for each receiver that has any.',
+    read: () =>
+      Array.from(
+        Map.groupBy(store.list(), ({ integration }) => integration.receiver),
+        ([receiver, letters]) => ({ labels: { receiver }, value: letters.length }),
+      ),
+  })
   const handled = new Counter({
     name: 'tocsin_dead_letter_actions_total',
     help: 'The total number of dead letters that were resent or discarded on request, or dropped because there were too many.',
@@ -35,7 +44,7 @@ export function deadLettersFeature({ logger, coordinator, options, ...needs }: N
   const drops = logger.throttled()
   return {
     routes: deadLetterRoutes(store, needs.scheduler),
-    metrics: [kept, handled],
+    metrics: [kept, keptByReceiver, handled],
     counts: {
       'dead letter handled': ({ action }) => handled.add(1, action),
       'dead letter dropped': () => handled.add(1, 'dropped'),

@@ -401,7 +401,9 @@ function searchableText(receiver: string | undefined, details: WireHistoryDetail
   const { annotations = {}, error, comment, createdBy, author, matchers = [], silence, schedule, by = [] } = details
   const texts = [receiver, ...Object.values(annotations), error, comment, createdBy, ...matchers, silence, ...by]
   const more = [author, schedule, details.replaces, details.replacedBy, details.rota, details.onCall]
-  return [...texts, ...more].filter((text) => text !== undefined && text !== '').join('\n')
+  return [...texts, ...more, ...(details.changedFiles ?? [])]
+    .filter((text) => text !== undefined && text !== '')
+    .join('\n')
 }
 
 function prepareStatements(database: Database.Database) {

@@ -4,6 +4,7 @@
 import { hash } from 'node:crypto'
 import { hostname } from 'node:os'
 import { resolve } from 'node:path'
+import { filesOf } from '../../alerting/config/config-files.ts'
 import { writeSnapshot } from '../../alerting/config/parts/part-snapshots.ts'
 import { expectsOtherInstances, type MemberSources } from '../../cluster/membership.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
@@ -61,10 +62,11 @@ export function historyFeature(needs: Needs): Contribution & { readonly reader: 
       }),
   )
   const configText = (): string => writeSnapshot(coordinator.config)
+  const configFiles = () => filesOf(coordinator.config)
   const isClustered = expectsOtherInstances(needs.options)
   const { hasPayloads } = file
   const recorder = opened.use(
-    new HistoryRecorder({ clock, bus, store, configText, hasPayloads, rotas: coordinator.rotas }),
+    new HistoryRecorder({ clock, bus, store, configText, configFiles, hasPayloads, rotas: coordinator.rotas }),
   )
   const { queue } = recorder
   queue.add(clock.now(), 'server started', isClustered ? { details: { isClustered } } : {})

@@ -42,6 +42,7 @@ function setUp({ lastId = 0 } = {}) {
     bus,
     store,
     configText: () => '',
+    configFiles: () => new Map(),
     hasPayloads: true,
     rotas: { dutyAt: () => undefined },
   })

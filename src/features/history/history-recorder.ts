@@ -1,5 +1,6 @@
 // Listens to the event bus, and turns the events that are worth keeping into entries of the history.
 
+import { type ConfigFiles, changedFiles } from '../../alerting/config/config-files.ts'
 import type { RotaStore } from '../../alerting/rotas/rota-store.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { fallbackFor, isFromOutbox } from '../../model/delivery-path.ts'
@@ -42,6 +43,8 @@ const maxConfigError = 4000
 export interface HistoryRecorderOptions extends HistoryQueueOptions {
   /** Returns the text of the configuration in force, without its secrets. */
   readonly configText: () => string
+  /** Returns the files of the configuration in force. Only their names are recorded. */
+  readonly configFiles: () => ConfigFiles
   /** Whether to record what is sent to the integrations. */
   readonly hasPayloads: boolean
   readonly rotas: Pick<RotaStore, 'dutyAt'>
@@ -85,6 +88,7 @@ export class HistoryRecorder implements AsyncDisposable {
   readonly #expired = new WeakSet<Alert>()
   readonly #explained = new ExplainedAlerts()
   #lastConfigHash: number | undefined
+  #lastConfigFiles: ConfigFiles | undefined
 
   constructor(options: HistoryRecorderOptions) {
     this.#options = options
@@ -224,8 +228,12 @@ export class HistoryRecorder implements AsyncDisposable {
   #configLoaded(file: string, hash: number): void {
     const isNew = hash !== this.#lastConfigHash
     const configText = isNew ? { configText: this.#options.configText() } : {}
-    const entry = this.#record('config loaded', { details: { file, hash }, ...configText })
-    if (entry !== undefined) this.#lastConfigHash = hash
+    const files = this.#options.configFiles()
+    const changes = this.#lastConfigFiles && { changedFiles: changedFiles(this.#lastConfigFiles, files) }
+    const entry = this.#record('config loaded', { details: { file, hash, ...changes }, ...configText })
+    if (entry === undefined) return
+    this.#lastConfigHash = hash
+    this.#lastConfigFiles = files
   }
 
   /**

@@ -134,7 +134,9 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
         ? t`A silence created by ${createdBy} expired: ${comment}`
         : t`${someone} expired a silence created by ${createdBy}: ${comment}`
     case 'config loaded':
-      return t`The configuration ${file} was loaded.`
+      return entry.changedFiles === undefined
+        ? t`The configuration ${file} was loaded.`
+        : reloadText(entry.changedFiles)
     case 'config refused':
       return t`The configuration ${file} was rejected${error}`
     case 'server started':
@@ -195,4 +197,16 @@ export function causeText(reason: string, causes: string): string {
   if (reason === noIntegrations) return t`it has no integrations`
   if (reason === 'muted') return t`muted by the time interval ${causes}`
   return reason === 'inactive' ? t`outside the active time intervals ${causes}` : reason || t`suppressed`
+}
+
+/** A cluster's resources can change by the hundred. */
+const maxNamedFiles = 10
+
+function reloadText(changed: readonly string[]): string {
+  if (changed.length === 0) return t`The configuration was reloaded without changes.`
+  const files = changed.slice(0, maxNamedFiles).join(', ')
+  const others = changed.length - maxNamedFiles
+  return others > 0
+    ? t`A reload applied changes to ${files} and ${others} more.`
+    : t`A reload applied changes to ${files}.`
 }

@@ -112,6 +112,7 @@ const details = w.object({
   ),
   overrideReason: w.optional(w.text, 'Why an admin has overridden the silence policy.'),
   file: w.optional(w.text, 'The path of the configuration file.'),
+  changedFiles: w.optional(w.list(w.text), 'The files and resources that a reload has changed, added or removed. Absent at a start.'),
   hash: w.optional(w.number, 'The value that the metric alertmanager_config_hash had with this configuration.'),
 })
 export type WireHistoryDetails = w.Json<typeof details>

@@ -88,6 +88,7 @@ describe('features', () => {
       .map(({ file, target }) => `${folderOf(file)} → ${folderOf(target)}`)
     expect([...new Set(pairs)].sort()).toEqual([
       'acknowledgements → history',
+      'backup → history',
       'escalation → history',
       'explain → history',
       'report → explain',

@@ -107,6 +107,8 @@ http { access_log off; ${folders.join(' ')} ${outside} server { listen 127.0.0.1
   expect((await send('GET /api/tocsin/v1/operation', ada)).json().problems).toEqual([])
   expect(complaints).toEqual([])
 
+  const historyOfSilences = async () =>
+    (await send('GET /api/tocsin/v1/history?kind=silence+created&kind=silence+expired', ada)).json().entries
   await shell(backUp)
   const [saved] = await silences()
   await send(`DELETE /api/v2/silence/${saved.id}`, ada)
@@ -115,6 +117,7 @@ http { access_log off; ${folders.join(' ')} ${outside} server { listen 127.0.0.1
   const peer = `127.0.0.1:${await freePort()}`
   const first = await start({ cluster: [`--cluster.listen-address=${peer}`] })
   expect(await silences()).toEqual([saved])
+  expect(await historyOfSilences()).toMatchObject([{ kind: 'silence created', silence: saved.id }])
 
   const cluster = [`--cluster.listen-address=127.0.0.1:${await freePort()}`, `--cluster.peer=${peer}`]
   await start({ listenPort: secondPort, data: 'second', cluster })

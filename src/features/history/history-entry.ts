@@ -1,5 +1,6 @@
 // The entries of the history: what has happened to alerts, groups, notifications, silences and the configuration.
 
+import type { Readable } from 'node:stream'
 import type { MatcherInput } from '../../alerting/silences/silence-rules.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { type Duration, day, type Instant } from '../../model/time/instant.ts'
@@ -257,6 +258,14 @@ export interface StoredConfig {
   readonly text: string
 }
 
+/** A consistent copy of the database. It takes disk space until `stream` has ended or is destroyed. */
+export interface HistoryCopy {
+  /** In bytes. */
+  readonly size: number
+  /** It is destroyed if its reader stalls, if the disk gets nearly full, and at a shutdown. */
+  readonly stream: Readable
+}
+
 /** Writes and searches the history. Implemented by HistoryDatabase, and by HistoryThread in a worker thread. */
 export interface HistoryStore extends AsyncDisposable {
   /** The path of the file. */
@@ -281,4 +290,10 @@ export interface HistoryStore extends AsyncDisposable {
   configAt(time: Instant): Promise<StoredConfig | undefined>
   /** Returns what was sent to an integration. Undefined if the entry does not exist, or has no payload. */
   payloadOf(id: number): Promise<string | undefined>
+  /**
+   * Returns a copy with everything that was written before the call, once earlier copies are released. Absent if the
+   * history has no file.
+   * @param signal cancels the copy, or destroys its stream
+   */
+  copy?(signal: AbortSignal): Promise<HistoryCopy>
 }

@@ -16,7 +16,7 @@ import { gauge, readCounter } from '../../platform/telemetry/instruments.ts'
 import { Throttle } from '../../platform/telemetry/throttle.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { idBaseFor } from './entry-ids.ts'
-import type { HistoryFile, HistoryStore } from './history-entry.ts'
+import type { HistoryCopy, HistoryFile, HistoryStore } from './history-entry.ts'
 import { HistoryRecorder } from './history-recorder.ts'
 import { historyRoutes } from './history-routes.ts'
 import { HistoryThread } from './history-thread.ts'
@@ -36,11 +36,18 @@ interface Needs
   readonly ports: HistoryPorts
 }
 
-/** Other features can use `reader`, which is undefined when the history is off. */
-export function historyFeature(needs: Needs): Contribution & { readonly reader: HistoryReader | undefined } {
+/** What other features can use. Both are undefined when the history is off. */
+interface HistoryAccess {
+  readonly reader: HistoryReader | undefined
+  /** Like `HistoryStore.copy`, with the entries that still wait to be written. */
+  readonly copy: ((signal: AbortSignal) => Promise<HistoryCopy | undefined>) | undefined
+}
+
+/** Records the history, and contributes its routes and metrics. */
+export function historyFeature(needs: Needs): Contribution & HistoryAccess {
   const { clock, bus, coordinator, api, ports } = needs
   const { history: file } = needs.options
-  if (file === undefined) return { reader: undefined, routes: historyRoutes(undefined, api) }
+  if (file === undefined) return { reader: undefined, copy: undefined, routes: historyRoutes(undefined, api) }
   const shortages = new Throttle(clock)
   const opened = new AsyncDisposableStack()
   const store = opened.use(
@@ -75,6 +82,7 @@ export function historyFeature(needs: Needs): Contribution & { readonly reader: 
   const drops = needs.logger.throttled()
   return {
     reader,
+    copy: (signal) => queue.flush().then(() => store.copy?.(signal)),
     routes: historyRoutes(reader, api),
     metrics: [
       readCounter({

@@ -1,7 +1,8 @@
 // The jobs of the worker thread that writes and searches the history.
 
-import { existsSync } from 'node:fs'
+import { existsSync, realpathSync, statSync } from 'node:fs'
 import type { Clock } from '../../platform/event-loop/clock.ts'
+import type { CallBack } from '../../platform/event-loop/workers/worker-protocol.ts'
 import { restrictDatabase } from '../../platform/storage/file-modes.ts'
 import { quarantineFile } from '../../platform/storage/recovery/quarantine-file.ts'
 import { filePermissionErrorOf } from '../../platform/storage/storage-error.ts'
@@ -66,6 +67,19 @@ export function historyJobs(clock: Pick<Clock, 'now'>) {
         database.shrink()
       }),
     closeHistory: close,
+    /**
+     * Keeps other jobs away while the caller reads the file. It must be closed for that: closing the caller's
+     * descriptor would release SQLite's lock.
+     */
+    async holdHistory(file: HistoryFile, callBack: CallBack): Promise<void> {
+      // Opening checks the file's format, and recovers the write-ahead log of a process that was killed.
+      await use(file, () => undefined)
+      close()
+      // Closing moves the write-ahead log into the file, but does not report a failure.
+      if (statSync(`${realpathSync(file.path)}-wal`, { throwIfNoEntry: false })?.size)
+        throw new Error(`${file.path} cannot be brought up to date: check its disk`)
+      await callBack(undefined)
+    },
     // HistoryThread passes the query that the method takes.
     readHistory: ({ file, method, query }: HistoryRead): Promise<unknown> =>
       use(file, (database) => database[method](query as never)),

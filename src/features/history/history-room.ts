@@ -24,11 +24,14 @@ export interface Room {
   readonly limit: number
   /** Whether so little is free that the history must not write at all. */
   readonly isExhausted: boolean
+  /** How many bytes are free beyond the reserve. Negative if a part of the reserve is in use. */
+  readonly spare: number
 }
 
 /** @param used the bytes that the history's files have now */
 export async function findRoom({ path, maxSize }: HistoryFile, used: number): Promise<Room> {
   const { total, free } = await volumeSpace(dirname(path))
   const reserve = Math.min(maxReserve, total / 2)
-  return { limit: Math.min(maxSize, Math.max(minLimit, used + free - reserve)), isExhausted: free < reserve / 4 }
+  const spare = free - reserve
+  return { limit: Math.min(maxSize, Math.max(minLimit, used + spare)), isExhausted: free < reserve / 4, spare }
 }

@@ -7,7 +7,8 @@ import { type Duration, hour, type Instant, minute } from '../../model/time/inst
 import { type Clock, every, type Timer } from '../../platform/event-loop/clock.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
 import type { WorkerPool } from '../../platform/event-loop/workers/worker-pool.ts'
-import type { EncodedBatch, HistoryFile, HistoryStatus, HistoryStore } from './history-entry.ts'
+import { HistoryCopier } from './history-copier.ts'
+import type { EncodedBatch, HistoryCopy, HistoryFile, HistoryStatus, HistoryStore } from './history-entry.ts'
 import type { HistoryJobs } from './history-jobs.ts'
 import { findRoom, shares } from './history-room.ts'
 import { LogWriter } from './log/log-writer.ts'
@@ -48,6 +49,7 @@ export interface HistoryThreadOptions {
 export class HistoryThread implements HistoryStore {
   readonly #options: HistoryThreadOptions
   readonly #log: LogWriter
+  readonly #copier: HistoryCopier
   readonly #index = shareNextRun(() => this.#indexLog())
   readonly #upkeep: Timer
   #loading: Promise<void> | undefined
@@ -67,6 +69,7 @@ export class HistoryThread implements HistoryStore {
     const { clock, file } = options
     this.#options = options
     this.#log = new LogWriter(file.path)
+    this.#copier = new HistoryCopier({ file, clock, whileClosed: (read) => this.#whileClosed(read) })
     this.#limit = file.maxSize
     this.#indexedAt = clock.now()
     // Others may fill the volume while the history writes nothing.
@@ -92,6 +95,10 @@ export class HistoryThread implements HistoryStore {
     return this.status()
   }
 
+  copy(signal: AbortSignal): Promise<HistoryCopy> {
+    return this.#copier.copy(signal)
+  }
+
   readonly search = this.#reader('search')
   readonly scan = this.#reader('scan')
   readonly lookUp = this.#reader('lookUp')
@@ -107,6 +114,7 @@ export class HistoryThread implements HistoryStore {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#upkeep.cancel()
     this.#timer?.cancel()
+    await this.#copier[Symbol.asyncDispose]()
     const { entries } = this.#logged
     if (entries > 0 && entries < largeLog.entries) await this.#index()
     await this.#options.pool[Symbol.asyncDispose]()
@@ -145,8 +153,10 @@ export class HistoryThread implements HistoryStore {
   async #makeRoom(): Promise<void> {
     const { file, clock } = this.#options
     await this.#load()
+    // A backup must cost no entries: its copy is the first to give way, and until then its space counts as free.
+    if (this.#copier.size > 0 && (await findRoom(file, 0)).spare < 0) await this.#copier.giveWay()
     const { entries, bytes } = this.#logged
-    const { limit, isExhausted } = await findRoom(file, this.#size + bytes)
+    const { limit, isExhausted } = await findRoom(file, this.#size + bytes + this.#copier.size)
     this.#limit = limit
     const age = clock.now() - this.#indexedAt
     const isLogFull = entries >= maxLogEntries || bytes >= shares.log * limit
@@ -196,6 +206,16 @@ export class HistoryThread implements HistoryStore {
     this.#hasReader = this.#logged.entries > 0
     if (this.#hasReader) await this.#index()
     return this.#file
+  }
+
+  /** See `HistoryCopierOptions`. New entries still go to the log meanwhile, but searches wait. */
+  async #whileClosed(read: () => Promise<void>): Promise<void> {
+    await this.#load()
+    const logged = this.#log.files.filter(({ entries }) => entries > 0)
+    const file = await this.#fileForReader()
+    if (logged.some((each) => this.#log.files.includes(each)))
+      throw this.#failure ?? new Error(`the latest entries cannot be written to ${this.path}: see the log`)
+    await this.#options.pool.run('holdHistory', file, { onCall: read, isLarge: true })
   }
 
   /** Never rejects. */

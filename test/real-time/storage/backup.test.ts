@@ -62,6 +62,39 @@ test('a restored server has everything that was confirmed before the backup bega
   expect(restored.process.output()).not.toMatch(/quarantined|damaged/i)
 })
 
+test('the history is saved on request, with its latest entry, and goes on after a restore', async () => {
+  await using folder = await scratchDirectory()
+  await using original = await install(today, folder.path)
+  const fire = (server: Installation, alertname: string) =>
+    server.send('POST /api/v2/alerts', [{ labels: { alertname, team: 'discard' } }])
+  await fire(original, 'Before')
+  const response = await fetch(`${original.url}/api/tocsin/v1/backup?file=history.db`)
+  const copy = await response.bytes()
+  expect(Object.fromEntries(response.headers)).toMatchObject({
+    'content-disposition': 'attachment; filename="history.db"',
+    'content-length': `${copy.length}`,
+  })
+  await original[Symbol.asyncDispose]()
+
+  const data = join(folder.path, 'data')
+  renameSync(data, join(folder.path, 'lost'))
+  mkdirSync(data)
+  writeFileSync(join(data, 'history.db'), copy)
+  await using restored = await install(today, folder.path)
+  await fire(restored, 'After')
+  expect((await restored.send('GET /api/tocsin/v1/history?kind=alert+firing&filter=team=discard')).body).toMatchObject({
+    entries: ['After', 'Before'].map((alertname) => ({ alerts: [{ labels: { alertname } }] })),
+  })
+})
+
+test('a history that is off and an unknown file are refused', async () => {
+  await using folder = await scratchDirectory()
+  await using server = await install(today, folder.path, { flags: ['--history.retention=0'] })
+  const get = (file: string) => server.send(`GET /api/tocsin/v1/backup?file=${file}`)
+  expect(await get('history.db')).toMatchObject({ status: 404, body: expect.stringContaining('the history is off') })
+  expect(await get('alerts.db')).toMatchObject({ status: 400, body: 'file must be silences.db or history.db' })
+})
+
 test('a start says that the file with the silences is empty', async () => {
   await using folder = await scratchDirectory()
   await using original = await install(today, folder.path)

@@ -77,7 +77,7 @@ function localHistory(file: HistoryFile, clock: Clock): HistoryStore {
 export function loggedHistory(file: HistoryFile, clock: Clock): HistoryStore {
   const jobs = historyJobs(clock)
   const pool: HistoryThreadOptions['pool'] = {
-    run: async (name, input) => jobs[name](input as never) as never,
+    run: async (name, input, options) => jobs[name](input as never, options?.onCall as never) as never,
     [Symbol.asyncDispose]: async () => jobs.closeHistory(),
   }
   return new HistoryThread({ pool, file, clock, utilization: () => 0 })

@@ -308,7 +308,7 @@ function around(
     const { done, value } = messages.next()
     if (done) return value === 'cut' ? undefined : { last, next: undefined }
     if (value.at > at) return { last, next: value }
-    if (forecaster.isExhausted) break
+    if (forecaster.isExhaustedBySchedules) break
     last = value
   }
   return undefined

@@ -77,7 +77,7 @@ export function forecastSteps(
     }
     before = progress
     knownUntil = to
-    if (pages.length > limits.maxPages || forecaster.isExhausted) break
+    if (pages.length > limits.maxPages || forecaster.isExhaustedBySchedules) break
   }
   return { pages, incompleteFrom: knownUntil }
 }

@@ -105,6 +105,15 @@ export class Forecaster {
   }
 
   /**
+   * Like `isExhausted`, but only for a group that a schedule silences. Each window adds flushes and makes them slower:
+   * five days of an hourly schedule would take seconds for 1,000 alerts.
+   */
+  get isExhaustedBySchedules(): boolean {
+    const { expectedSilences } = this.#context
+    return this.isExhausted && this.#snapshot.alerts.some(({ labels }) => expectedSilences.seriesFor(labels).length > 0)
+  }
+
+  /**
    * Returns the first message.
    * @param about only messages with this alert count
    */

@@ -200,6 +200,18 @@ describe('a schedule', () => {
   })
 })
 
+test('a large group without a schedule still gets the time of a reminder that is days ahead', async () => {
+  await using server = await withScriptedServices(
+    { route: { receiver: 'a', group_by: ['team'] }, receivers: [webhook('a')] },
+    {},
+  )
+  await server.fire(Array.from({ length: 1000 }, (_, index) => `Alert${index}`).join(' '), { team: 'db' })
+  await server.until(600)
+  const at = noon + 7 * day
+  const [outcome] = (await explain(server, { alertname: 'Alert1', team: 'db' }, at)).outcomes
+  expect(at - Date.parse(outcome?.at ?? '')).toBeLessThanOrEqual(4 * hour + 5 * minute)
+})
+
 test("an alert that would join an open group is judged at that group's next flush", async () => {
   await using server = await withScriptedServices(
     { route: { receiver: 'a', group_by: ['team'] }, receivers: [webhook('a')] },

@@ -14,14 +14,18 @@ import { beginsLikeTest } from './simulation/looks-like-test.ts'
 export function recognizeFile(file: string, text: string): Problem | undefined {
   if (beginsLikeTest(text))
     return fileProblem(file, 'this is a test file, not a configuration', `Run it with: tocsin test ${file}`)
-  if (isOverlay(file, text)) {
-    const hint = `Check it with its main file: tocsin check-config alertmanager.yml --config.overlay=${file}`
-    const otherwise = mayBePart(text) ? ' (without that flag, if it is a part that the main file includes)' : ''
-    return fileProblem(file, 'this file has no route, and looks like an overlay', hint + otherwise)
+  const command = 'tocsin check-config alertmanager.yml'
+  const asOverlay = isOverlay(file, text) ? `--config.overlay=${file}` : undefined
+  if (mayBePart(text)) {
+    const otherwise = asOverlay
+      ? `If it is an overlay, add ${asOverlay}.`
+      : 'Add a route only if this is the main file.'
+    const hint = `Check the main file that includes it, as in \`${command}\`. ${otherwise}`
+    return fileProblem(file, 'this file has no route, and looks like a part of a configuration', hint)
   }
-  if (!mayBePart(text)) return undefined
-  const hint = 'Check the main file that includes it: tocsin check-config alertmanager.yml'
-  return fileProblem(file, 'this file has no route, and looks like a part of a configuration', hint)
+  if (asOverlay === undefined) return undefined
+  const hint = `Check it with its main file: ${command} ${asOverlay}`
+  return fileProblem(file, 'this file has no route, and looks like an overlay', hint)
 }
 
 /** Looks only at the top-level keys, so that a part with mistakes is recognized too. */
@@ -29,10 +33,11 @@ function mayBePart(text: string): boolean {
   const { root } = readYaml(text)
   if (root?.kind !== 'mapping') return false
   const values = new Map(root.entries.map(({ key, value }) => [key.kind === 'scalar' ? key.text : '', value]))
-  if (['route', 'global', 'include'].some((key) => values.has(key))) return false
-  if (values.has('routes')) return values.get('routes')?.kind === 'sequence'
-  // With receivers, it is more likely a main file that lacks its route.
-  return values.size > 0 && values.keys().every((key) => key !== 'receivers' && Object.hasOwn(partFile.members, key))
+  const routes = values.get('routes')?.kind
+  if (routes === 'mapping' || ['route', 'global', 'include'].some((key) => values.has(key))) return false
+  return (
+    routes === 'sequence' || (values.size > 0 && values.keys().every((key) => Object.hasOwn(partFile.members, key)))
+  )
 }
 
 /** Whether a text has a section that only the file of --web.config.file has, and no route. */

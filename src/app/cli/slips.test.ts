@@ -63,7 +63,10 @@ test.each([
   ['routes: [{ receiver: a }]\nreceivers: [{ name: a, webhook_configs: [{ url: x }] }]', 'Check the main file'],
   ['routes: [{ receiver: a, mathcers: [] }]', 'Check the main file'],
   ['inhibit_rules: [{ equal: [a] }]', 'Check the main file'],
-  ['routes: [{ escalate: [] }]', 'if it is a part'],
+  ['routes: [{ receiver: a, matchers: [team=db] }]', 'Check the main file'],
+  ['receivers: [{ name: a, email_configs: [{ to: a@example.org }] }]', 'Check the main file'],
+  ['routes:\nreceivers: [{ name: a }]', 'Check the main file'],
+  ['heartbeats: []', 'looks like an overlay'],
   ['global: {}\nroutes: [{ receiver: a, group_by: [a] }]', 'Did you mean "route"?'],
   ['receivers: [{ name: a }]', 'Add a route'],
   ['routes: { receiver: a }', 'Did you mean "route"?'],
@@ -71,4 +74,10 @@ test.each([
   await using scratch = await scratchDirectory()
   const outcome = await runCommand(['check-config', await scratch.write('file.yml', text)])
   expect(outcome).toMatchObject({ code: 1, stdout: expect.stringContaining(advice) })
+})
+
+test('another command that is given a part says to use the main file', async () => {
+  await using scratch = await scratchDirectory()
+  const file = await scratch.write('db.yml', 'routes: [{ receiver: a }]')
+  expect((await runCommand(['config', 'routes', `--config.file=${file}`])).stderr).toContain('use the main file')
 })

@@ -18,6 +18,7 @@ const hints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'the configuration': {
     alerting: 'This is a section of prometheus.yml.',
     external_url: 'Use the --web.external-url flag.',
+    routes: 'Did you mean "route"? If this file is a part, use the main file that includes it.',
     silences: 'Create silences in the web UI, with amtool or through the API.',
   },
   'a part': {

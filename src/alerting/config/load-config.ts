@@ -137,15 +137,16 @@ export async function withValidParts(main: DecodedConfig, inspect: Inspect = asy
  */
 export async function loadWithoutCredentials(
   file: string,
-  { mode, environment, overlayFile }: Pick<LoadOptions, 'mode' | 'environment' | 'overlayFile'>,
+  { mode, environment, overlayFile, clock }: Pick<LoadOptions, 'mode' | 'environment' | 'overlayFile' | 'clock'>,
 ): Promise<DecodedConfig> {
   const text = await readText(file)
   const overlay = await readOverlay(overlayFile)
   const loaded = await runChunked(decodeConfig(text, { file, mode, environment, overlay }))
   const { templates: templateSet, problems } = await loadTemplates(loaded)
-  const errors = [...loaded.context.diagnostics.problems, ...problems]
+  const inspect = async (decoded: DecodedConfig) => findDeletedMembers({ ...decoded, now: clock.now() }, 'error')
+  const errors = [...loaded.context.diagnostics.problems, ...(await inspect(loaded)), ...problems]
   if (errors.length > 0) throw new ConfigError(errors)
-  return { ...loaded, config: await withValidParts({ ...loaded, config: { ...loaded.config, templateSet } }) }
+  return { ...loaded, config: await withValidParts({ ...loaded, config: { ...loaded.config, templateSet } }, inspect) }
 }
 
 /** Returns the templates, and the problems in their files. Reports invalid patterns to the context. */

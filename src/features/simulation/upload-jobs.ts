@@ -1,5 +1,6 @@
 // The jobs of the child processes for uploaded configurations. SimulationWorkers starts them, and answers their calls.
 
+import { findDeletedMembers } from '../../alerting/config/checks/deleted-members.ts'
 import type { Config } from '../../alerting/config/config.ts'
 import { parseMatchers } from '../../model/matchers/matcher-parser.ts'
 import { reportIfBug } from '../../platform/bug-reports.ts'
@@ -46,7 +47,10 @@ export function uploadJobs(clock: Pick<Clock, 'now'>): SimulationJobs {
     }),
     simulateUpload: withSmallResult(
       async ({ from, to, timeout, isClustered, baseline, running, printed, ...upload }, callBack) => {
-        const config = withPartsInForce(decodeUpload(upload), upload)
+        const decoded = decodeUpload(upload)
+        const errors = findDeletedMembers({ ...decoded, now: clock.now() }, 'error')
+        if (errors.length > 0) throw new ConfigError(errors)
+        const config = withPartsInForce(decoded, upload)
         const copy = decodeCopy(running, baseline)
         const result = await simulateHistory({
           config,

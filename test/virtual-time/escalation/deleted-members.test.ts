@@ -4,9 +4,11 @@ import ICAL from 'ical.js'
 import { expect, onTestFinished, test } from 'vitest'
 import { loadConfig } from '../../../src/alerting/config/load-config.ts'
 import type { WireShift } from '../../../src/features/rotas/schema.ts'
+import { uploadJobs } from '../../../src/features/simulation/upload-jobs.ts'
 import { checkUpload } from '../../../src/features/simulation/uploaded-config.ts'
 import { day, minute } from '../../../src/model/time/instant.ts'
 import { ManualClock } from '../../support/manual-clock.ts'
+import { runCommand } from '../../support/run-command.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { virtualApp } from '../../support/virtual-app.ts'
 
@@ -88,6 +90,34 @@ test('a receiver cannot be deleted until its rotation has ended', async () => {
   await clock.advance(day)
   await reload(configWith('ab'))
   await expect(reload(configWith('b'))).rejects.toThrow(/no receiver "a"[\s\S]*add a rotation without it/)
+})
+
+test.each(['am.yml', 'part.yml'])('tests, simulations and previews reject a member that %s lacks', async (name) => {
+  await using scratch = await scratchDirectory()
+  // The commands read the real clock.
+  const receivers = JSON.stringify([...rotas(), ...hooks('ab')]).replace('2026-02-02', '2200-02-02')
+  const main = 'route: { receiver: none }\nreceivers: [{ name: none }]\ninclude: [part.yml]'
+  const file = await scratch.write('am.yml', main)
+  await scratch.write(name, `${name === 'am.yml' ? 'route: { receiver: primary }\n' : ''}receivers: ${receivers}`)
+  const tests = await scratch.write(
+    't.yml',
+    'config_file: am.yml\ntests: [{ name: a, alerts: [{ labels: { a: b } }] }]',
+  )
+  for (const command of [
+    ['test', tests],
+    ['simulate', `--config.file=${file}`, `--history.file=${scratch.path}/history.db`],
+    ['receiver', 'preview', 'a', `--config.file=${file}`],
+  ])
+    expect(await runCommand(command)).toMatchObject({ code: 1, stderr: expect.stringContaining('no receiver "x"') })
+})
+
+test("the server's simulation rejects such a member too", async () => {
+  const loaded = { file: 'a.yml', templates: [], sources: [] }
+  const upload = { text: configWith('ab'), mode: 'fallback', expandsEnvironment: false, loaded } as const
+  const range = { from: change - day, to: change - 1, timeout: minute, isClustered: false }
+  const input = { ...upload, ...range, baseline: 'sent', running: upload, printed: '' } as const
+  const simulation = uploadJobs(new ManualClock(change - 1)).simulateUpload(input, async () => undefined)
+  await expect(simulation).rejects.toThrow('no receiver "x"')
 })
 
 test.each([

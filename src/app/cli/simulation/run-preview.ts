@@ -10,7 +10,7 @@ import { errorMessage } from '../../../model/error-message.ts'
 import { formatMatchers, type Matcher } from '../../../model/matchers/matcher.ts'
 import { type Instant, second } from '../../../model/time/instant.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
-import { pause, SystemClock } from '../../../platform/event-loop/clock.ts'
+import { type Clock, pause, SystemClock } from '../../../platform/event-loop/clock.ts'
 import { ConfigError } from '../../../platform/schema/config-error.ts'
 import { type ApiClient, ApiError, NoTocsinError } from '../client/api-client.ts'
 import type { CliIo } from '../command.ts'
@@ -38,7 +38,7 @@ export interface RunPreviewOptions extends Pick<LoadOptions, 'mode' | 'environme
 /** Resolves with the exit code: 1 if a template has failed. While it is watching, it does not resolve. */
 export async function runPreview(options: RunPreviewOptions, io: CliIo): Promise<number> {
   const clock = new SystemClock()
-  const load = options.configFile === '' ? () => fromServer(options) : await fromFile(options, clock.now(), io)
+  const load = options.configFile === '' ? () => fromServer(options) : await fromFile(options, clock, io)
   if (!options.isWatching) return print(await load(), options, io)
   // Loading again also notices new template files, and editors that replace a file.
   for (let shown = ''; ; await pause(clock, second)) {
@@ -64,10 +64,11 @@ async function fromServer({ connect, receiver, matchers }: RunPreviewOptions): P
 }
 
 /** The alerts and the time stay the same for all calls of the result, so that only an edit changes the preview. */
-async function fromFile(options: RunPreviewOptions, now: Instant, io: CliIo): Promise<() => Promise<WirePreview>> {
+async function fromFile(options: RunPreviewOptions, clock: Clock, io: CliIo): Promise<() => Promise<WirePreview>> {
+  const now = clock.now()
   const server = options.hasServer ? await copyOfServer(await options.connect(), now, io) : undefined
   return async () => {
-    const { config } = await loadWithoutCredentials(options.configFile, options)
+    const { config } = await loadWithoutCredentials(options.configFile, { ...options, clock })
     return previewReceiver({ ...options, config, server, now }, options.externalURL).catch((error) => {
       throw error instanceof NoSuchReceiverError ? new CommandLineError(error.message) : error
     })

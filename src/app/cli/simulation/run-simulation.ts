@@ -36,7 +36,7 @@ export async function runSimulation(options: RunSimulationOptions, io: CliIo): P
   const { configFile, historyFile, last, timeout, isJson } = options
   const clock = new SystemClock()
   const print = progressPrinter(io, clock)
-  const { config } = await loadWithoutCredentials(configFile, options)
+  const { config } = await loadWithoutCredentials(configFile, { ...options, clock })
   try {
     await using history: OpenedHistory & { readonly printed?: string } = await (historyFile === ''
       ? serverHistory(await options.connect(), clock.now())

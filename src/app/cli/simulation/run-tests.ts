@@ -21,7 +21,7 @@ import type { CliIo } from '../command.ts'
 import { findTestFiles } from './find-test-files.ts'
 import { progressPrinter } from './progress-printer.ts'
 
-export interface RunTestsOptions extends Omit<TestRunnerOptions, 'coverage' | 'onProgress' | 'onRecorded'> {
+export interface RunTestsOptions extends Omit<TestRunnerOptions, 'clock' | 'coverage' | 'onProgress' | 'onRecorded'> {
   /** Test files, folders and patterns. */
   readonly paths: readonly string[]
   readonly output: 'simple' | 'extended' | 'json' | 'junit' | 'tap'
@@ -38,9 +38,11 @@ export async function runTests(
   io: CliIo,
 ): Promise<number> {
   const coverage = showsCoverage || lcovFile !== '' ? new Coverage() : undefined
-  const print = progressPrinter(io, new SystemClock())
+  const clock = new SystemClock()
+  const print = progressPrinter(io, clock)
   const runner = new TestRunner({
     ...options,
+    clock,
     coverage,
     onProgress: ({ file, done, total }) => print(`Running ${file}: ${done} of ${total} tests`),
     onRecorded(file, removed) {

@@ -2,8 +2,8 @@
 
 import { writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
-import type { Config, ParseOptions } from '../../../alerting/config/config.ts'
-import { loadWithoutCredentials } from '../../../alerting/config/load-config.ts'
+import type { Config } from '../../../alerting/config/config.ts'
+import { type LoadOptions, loadWithoutCredentials } from '../../../alerting/config/load-config.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { ConfigError } from '../../../platform/schema/config-error.ts'
 import { decodeWithContext, readConfigText } from '../../../platform/schema/decode-text.ts'
@@ -23,7 +23,7 @@ export interface FileResult {
   readonly error?: ConfigError
 }
 
-export interface TestRunnerOptions extends Pick<ParseOptions, 'mode' | 'environment'> {
+export interface TestRunnerOptions extends Pick<LoadOptions, 'mode' | 'environment' | 'clock'> {
   /** Whether to write the expectations that hold into each file, before its tests run. */
   readonly isRecording: boolean
   readonly coverage: Coverage | undefined

@@ -13,7 +13,7 @@ import { findSecondDocument } from '../../platform/schema/yaml/second-document.t
 import type { YamlNode } from '../../platform/schema/yaml/yaml-node.ts'
 import { readYamlChunked, type YamlDocument } from '../../platform/schema/yaml/yaml-reader.ts'
 import { writeYaml } from '../../platform/schema/yaml/yaml-writer.ts'
-import type { TemplateSet } from '../../platform/template/template-set.ts'
+import type { NamedText, TemplateSet } from '../../platform/template/template-set.ts'
 import type { RouteConfig } from '../routing/route-schema.ts'
 import { type AlertRules, alertRulesOf } from './alert-rules.ts'
 import { checkReferences } from './check-references.ts'
@@ -61,6 +61,8 @@ export interface Config extends AlertRules, UpkeepConfig {
   readonly templates: readonly string[]
   /** The default templates. loadConfig adds the templates in the files that match `templates`. */
   readonly templateSet: TemplateSet
+  /** Those files by their paths, if loadConfig has read them. `templateSet` knows only their base names. */
+  readonly templateFiles?: readonly NamedText[]
   readonly receivers: readonly ReceiverConfig[]
   /** The receivers that are rotas, by name. */
   readonly rotas: ReadonlyMap<string, Rota>

@@ -162,8 +162,8 @@ async function loadTemplates({ config, decoded, context }: DecodedConfig): Promi
 /** Loads the template files, and checks the certificate files. Throws a ConfigError with all problems. */
 async function checkFiles(main: DecodedConfig, options: LoadOptions): Promise<DecodedConfig> {
   const { diagnostics } = main.context
-  const { templates: templateSet, problems, hints } = await loadTemplates(main)
-  const config = { ...main.config, templateSet }
+  const { templates: templateSet, files: templateFiles, problems, hints } = await loadTemplates(main)
+  const config = { ...main.config, templateSet, templateFiles }
   const byPurpose = await findProblemsByPurpose(main, options, 'refuse to start')
   const errors = [...diagnostics.problems, ...byPurpose.filter(isError), ...problems]
   if (errors.length > 0) throw new ConfigError(errors)

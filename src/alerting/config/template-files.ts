@@ -18,6 +18,8 @@ export function defaultTemplateSet(): TemplateSet {
 /** The loaded templates, and the problems of the files and patterns that could not be loaded. */
 export interface LoadedTemplates {
   readonly templates: TemplateSet
+  /** The files that were read, each named by its path. */
+  readonly files: readonly NamedText[]
   /** The problems of files that cannot be read or parsed. */
   readonly problems: readonly Problem[]
   /** One for each file that is not UTF-8, which Alertmanager loads too. */
@@ -37,21 +39,25 @@ export async function loadTemplateFiles(
   defaults: TemplateSet = defaultTemplateSet(),
 ): Promise<LoadedTemplates> {
   const templates = defaults.clone()
+  const files: NamedText[] = []
   const found: Problem[] = []
   const badPatterns: { index: number; message: string }[] = []
   for (const [index, pattern] of patterns.entries()) {
     try {
-      for (const path of await glob(pattern)) found.push(...(await addFile(templates, path)))
+      for (const path of await glob(pattern)) found.push(...(await addFile({ templates, files }, path)))
     } catch (error) {
       if (!(error instanceof GlobError)) throw error
       badPatterns.push({ index, message: error.message })
     }
   }
   const { error: problems = [], hint: hints = [] } = Object.groupBy(found, ({ severity }) => severity)
-  return { templates, problems, hints, badPatterns }
+  return { templates, files, problems, hints, badPatterns }
 }
 
-async function addFile(templates: TemplateSet, path: string): Promise<readonly Problem[]> {
+async function addFile(
+  { templates, files }: { readonly templates: TemplateSet; readonly files: NamedText[] },
+  path: string,
+): Promise<readonly Problem[]> {
   let text: string
   try {
     text = await readFileKeepingBytes(path)
@@ -59,6 +65,7 @@ async function addFile(templates: TemplateSet, path: string): Promise<readonly P
     const message = `cannot read this template file: ${(error as NodeJS.ErrnoException).message}`
     return [fileProblem(path, message, 'Check its permissions, or change templates.')]
   }
+  files.push({ name: path, text })
   const errors = addTemplates(templates, { name: basename(path), text: text.toWellFormed() }, path)
   const problem = encodingProblem(text)
   return problem ? [...errors, { ...fileProblem(path, problem, 'Save the file as UTF-8.'), severity: 'hint' }] : errors

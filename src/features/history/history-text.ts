@@ -203,7 +203,7 @@ export function causeText(reason: string, causes: string): string {
 const maxNamedFiles = 10
 
 function reloadText(changed: readonly string[]): string {
-  if (changed.length === 0) return t`The configuration was reloaded without changes.`
+  if (changed.length === 0) return t`A reload applied no changes.`
   const files = changed.slice(0, maxNamedFiles).join(', ')
   const others = changed.length - maxNamedFiles
   return others > 0

@@ -1,6 +1,6 @@
 // A reload's entry in the history names the files that have changed.
 
-import { rm } from 'node:fs/promises'
+import { mkdir, rm } from 'node:fs/promises'
 import { expect, test } from 'vitest'
 import { historyText } from '../../../src/features/history/history-text.ts'
 import { ManualClock } from '../../support/manual-clock.ts'
@@ -8,7 +8,8 @@ import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { memoryHistory } from '../../support/storage/history.ts'
 import { virtualApp } from '../../support/virtual-app.ts'
 
-const main = "route: { receiver: a }\nreceivers: [{ name: a }]\ninclude: ['team-*.yml']\ntemplates: ['*.tmpl']\n"
+const main =
+  "route: { receiver: a }\nreceivers: [{ name: a }]\ninclude: ['team-*.yml']\ntemplates: ['*.tmpl', '*/*.tmpl']\n"
 const part = (name: string, password = 'old') =>
   `receivers: [{ name: ${name}, webhook_configs: [{ url: 'http://user:${password}@host' }] }]`
 
@@ -18,7 +19,8 @@ test('each reload names what it has changed, added and removed', async () => {
   const overlay = await scratch.write('overlay.yml', '{}')
   await scratch.write('team-db.yml', part('db'))
   const web = await scratch.write('team-web.yml', part('web'))
-  await scratch.write('chat.tmpl', 'old')
+  for (const team of ['db', 'web']) await mkdir(`${scratch.path}/${team}`)
+  for (const name of ['chat.tmpl', 'db/mail.tmpl', 'web/mail.tmpl']) await scratch.write(name, 'old')
   const clock = new ManualClock()
   const flags = [`--config.file=${file}`, `--config.overlay=${overlay}`, `--storage.path=${scratch.path}/data`]
   const app = await virtualApp(flags, { clock, openHistory: () => memoryHistory(clock) })
@@ -32,10 +34,11 @@ test('each reload names what it has changed, added and removed', async () => {
   }
 
   expect((await loads())[0]).not.toHaveProperty('changedFiles')
-  expect((await reload({})).text).toBe('The configuration was reloaded without changes.')
+  expect((await reload({})).text).toBe('A reload applied no changes.')
   expect((await reload({ 'team-db.yml': part('db', 'new') })).text).toBe('A reload applied changes to team-db.yml.')
   expect((await reload({ 'team-db.yml': 'a mistake', 'chat.tmpl': 'new' })).changedFiles).toEqual(['chat.tmpl'])
   expect((await reload({ 'am.yml': `${main}#`, 'overlay.yml': '{} #' })).changedFiles).toEqual([file, overlay])
+  expect((await reload({ 'web/mail.tmpl': 'new' })).changedFiles).toEqual(['web/mail.tmpl'])
   await rm(web)
   expect((await reload({ 'team-ops.yml': part('ops') })).changedFiles).toEqual(['team-ops.yml', 'team-web.yml'])
   expect(await loads('&text=team-db.yml')).toHaveLength(1)

@@ -3,6 +3,7 @@
 import { Counter } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { historyFeature } from '../history/history-feature.ts'
+import { waitingForBackup } from '../history/waiting-for-backup.ts'
 import { escalateNowRoute } from './escalate-now-route.ts'
 import { escalationRoutes } from './escalation-routes.ts'
 import { explainEscalation } from './explain-escalation.ts'
@@ -15,13 +16,14 @@ export function escalationFeature(
     'clock' | 'bus' | 'logger' | 'scheduler' | 'alerts' | 'notificationLog' | 'coordinator' | 'installed'
   >,
 ): Contribution {
+  const { reader: history } = needs.installed.of(historyFeature)
   const escalated = new Counter({
     name: 'tocsin_alerts_escalated_total',
     help: 'The total number of alerts that this replica has found due for an escalation step, by the receiver of the step.',
     labels: ['receiver'],
   })
   return {
-    routes: [...escalationRoutes(needs, needs.installed.of(historyFeature).reader), escalateNowRoute(needs)],
+    routes: [...waitingForBackup(history, escalationRoutes(needs, history)), escalateNowRoute(needs)],
     explanation: {
       fields: WireExplainedEscalation.entries,
       explain(labels, at) {

@@ -3,6 +3,7 @@
 import { explainAlert } from '../../alerting/explain/explain-alert.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { historyFeature } from '../history/history-feature.ts'
+import { waitingForBackup } from '../history/waiting-for-backup.ts'
 import { explainRoute } from './explain-route.ts'
 import { PastConfigs } from './past-configs.ts'
 
@@ -22,5 +23,5 @@ export function explainFeature({ api, coordinator, installed, options }: Needs):
     waitsUntil: (alert, at) => coordinator.unconfirmed.waitsUntil(alert, at),
     routePast: async (labels, at) => pastConfigs?.route(labels, at),
   })
-  return { routes: [route] }
+  return { routes: waitingForBackup(history, [route]) }
 }

@@ -22,6 +22,7 @@ import { historyRoutes } from './history-routes.ts'
 import { HistoryThread } from './history-thread.ts'
 import { recordReceivedNotifications } from './received-notifications.ts'
 import { type HistoryInstance, type HistoryReader, searchableHistory } from './searchable-history.ts'
+import { waitingForBackup } from './waiting-for-backup.ts'
 
 export interface HistoryPorts {
   /** Opens the history, or creates it at the first write. By default, a worker thread has it. */
@@ -78,12 +79,22 @@ export function historyFeature(needs: Needs): Contribution & HistoryAccess {
   const { queue } = recorder
   queue.add(clock.now(), 'server started', isClustered ? { details: { isClustered } } : {})
   opened.defer(() => void queue.add(clock.now(), 'server stopped', {}))
-  const reader = searchableHistory(store, queue, instanceOf(needs.options, file))
+  let copies = 0
+  const reader = {
+    ...searchableHistory(store, queue, instanceOf(needs.options, file)),
+    isBeingCopied: () => copies > 0,
+  }
   const drops = needs.logger.throttled()
   return {
     reader,
-    copy: (signal) => queue.flush().then(() => store.copy?.(signal)),
-    routes: historyRoutes(reader, api),
+    copy(signal) {
+      copies++
+      return queue
+        .flush()
+        .then(() => store.copy?.(signal))
+        .finally(() => copies--)
+    },
+    routes: waitingForBackup(reader, historyRoutes(reader, api)),
     metrics: [
       readCounter({
         name: 'tocsin_history_events_total',

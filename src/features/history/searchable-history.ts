@@ -23,6 +23,8 @@ export type ReadingMethod =
 export interface HistoryReader extends Pick<HistoryStore, ReadingMethod> {
   /** Undefined if this instance cannot be in a cluster. */
   readonly instance?: HistoryInstance | undefined
+  /** Whether a backup waits for its copy, which searches then wait for too. */
+  readonly isBeingCopied?: () => boolean
 }
 
 /** What distinguishes a history from those of other instances. */

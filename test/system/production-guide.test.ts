@@ -1,7 +1,7 @@
 // Follows docs/guides/production.md with its own files and commands, and the real nginx, Prometheus and browser. Only
 // paths and ports are replaced.
 
-import { copyFileSync, mkdirSync, readFileSync } from 'node:fs'
+import { copyFileSync, mkdirSync, readFileSync, statSync } from 'node:fs'
 import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import { hashSync } from 'bcryptjs'
@@ -113,7 +113,11 @@ http { access_log off; ${folders.join(' ')} ${outside} server { listen 127.0.0.1
   const [saved] = await silences()
   await send(`DELETE /api/v2/silence/${saved.id}`, ada)
   await tocsin.stop()
+  // A new disk is a mount point, which cannot be renamed.
+  const directory = join(scratch.path, 'var/lib/tocsin')
+  const { ino } = statSync(directory)
   await shell(restore?.replace('Mon', '*'))
+  expect(statSync(directory).ino).toBe(ino)
   const peer = `127.0.0.1:${await freePort()}`
   const first = await start({ cluster: [`--cluster.listen-address=${peer}`] })
   expect(await silences()).toEqual([saved])

@@ -32,14 +32,19 @@ export interface Installation extends AsyncDisposable {
    * other body as JSON.
    */
   send(line: string, body?: unknown): Promise<{ readonly status: number; readonly body: unknown }>
-  /** Shuts the server down, and starts it again at a time. The receivers keep running. */
-  restart(at: number): Promise<void>
+  /** Shuts the server down, and starts it again at a time, with further flags. The receivers keep running. */
+  restart(at: number, flags?: readonly string[]): Promise<void>
   /** Starts a replica that joins the server, and stops it again. The server then waits for it at the next start. */
   joinReplica(): Promise<void>
 }
 
 /** How each receiver responds, unless it is with 200. */
-const statuses: Readonly<Record<string, number>> = { '/refusing': 400, '/down': 503, '/proxied resolved': 504 }
+const statuses: Readonly<Record<string, number>> = {
+  '/refusing': 400,
+  '/down': 503,
+  '/proxied resolved': 504,
+  '/brisk resolved': 503,
+}
 
 /** In milliseconds. Version 0.6.0 waits half as long for the resend of `Interrupted`, and `use` must fit in that. */
 const interruptedLife = 60_000
@@ -121,10 +126,10 @@ export async function install(
     hasOverrides,
     received,
     send,
-    async restart(at) {
+    async restart(at, furtherFlags = []) {
       await process.stop()
       await setTimeout(Math.max(0, at - Date.now()))
-      process = startProcess(command, { cwd: folder })
+      process = startProcess([...command, ...furtherFlags], { cwd: folder })
       await listens()
     },
     async joinReplica() {
@@ -191,6 +196,7 @@ function writeConfiguration(
         ...(hasOverrides ? [route('primary'), route('mail')] : []),
         route('patient', { group_wait: '20m' }),
         route('brisk', { group_interval: '1s' }),
+        route('forgotten'),
         route('proxied', { group_interval: '10s' }),
         route('muted', { receiver: 'chat', mute_time_intervals: ['always'] }),
         ...shifts.map((name) => route('rota', { receiver: name, active_time_intervals: [name], continue: true })),
@@ -201,6 +207,7 @@ function writeConfiguration(
     receivers: [
       ...['chat', 'refusing', 'patient', 'brisk', 'interrupted', 'fallback', ...shifts].map((name) => receiver(name)),
       receiver('proxied'),
+      receiver('forgotten'),
       receiver('down', { fallback: 'fallback', fallback_after: '1s' }),
       receiver('limited', { rate_limit: { notifications: 1, per: '24h' } }),
       { name: 'discard' },
@@ -222,7 +229,7 @@ function writeConfiguration(
  * group_wait, `Refused` and `Undelivered`, which were not accepted, with a rate limit, a digest with `Held`, with
  * shifts as routes, `OnCall` for the next shift, and with overrides, the mail about `Mailed` for its second recipient.
  * `HandedOver` has an open incident at both members of a rota. `Hushed` has resolved under a silence, and its group is
- * gone, so only the notification log still knows it: as firing.
+ * gone, so the notification log still lists it as firing. Since 0.17.0, its resolution is tried, but not accepted.
  */
 export async function use(installation: Installation, folder: string): Promise<void> {
   const { received, hasAdditions, hasRota, hasOverrides } = installation

@@ -9,6 +9,7 @@ import { scratchDirectory } from '../support/scratch-directory.ts'
 import { declaredSurface } from './declared-surface.ts'
 import { type Installation, install, interrupt, resolveUnclearly, use } from './installation.ts'
 import { observedSurface } from './observed-surface.ts'
+import { storeRareRecords } from './rare-records.ts'
 import { buildRelease, type Checkout, mustRun, recordedSurface, recordings, surfaceFile, today } from './release.ts'
 import { burstSize, mailPort, readStoredState, type StateRecording, signals } from './stored-state.ts'
 
@@ -34,6 +35,7 @@ say(`recorded ${relative('', folder)} and ${relative('', surfaceFile)}: commit t
 async function recordDataDirectory(checkout: Checkout, signal: NodeJS.Signals): Promise<void> {
   await using scratch = await scratchDirectory()
   await using server = await install(checkout, scratch.path, { mailPort })
+  const deletedSchedule = await storeRareRecords(server, scratch.path)
   await interrupt(server)
   await server.joinReplica()
   await resolveUnclearly(server)
@@ -64,6 +66,7 @@ async function recordDataDirectory(checkout: Checkout, signal: NodeJS.Signals): 
     ...(server.hasOverrides && { incidents: groupKeysAt(/^\/member-/) }),
     endedUnreported: groupKeysAt(/^\/(?:brisk|interrupted)$/),
     maybeResolved: groupKeysAt(/^\/proxied$/),
+    deletedSchedule,
   }
   writeFileSync(join(folder, `${signal}.json`), `${JSON.stringify(recording, undefined, 2)}\n`)
   await mustRun(['tar', '--numeric-owner', '-czf', join(folder, `${signal}.tar.gz`), '.'], scratch.path)

@@ -270,5 +270,36 @@ for (const release of recordedReleases())
         await using storage = await openStorage(folder)
         expect(new JoinedMarker(storage).wasSet).toBe(true)
       })
+
+      const { deletedSchedule } = recording
+      if (deletedSchedule === undefined) return
+
+      test('closes an incident whose log entry has expired under a silence', async () => {
+        await using folder = await unpack()
+        await using server = await start(folder.path, folder.clock)
+        const [{ labels, startsAt }] = await server.get('/api/v2/alerts?filter=alertname=Forgotten')
+        await server.post({ labels, startsAt, endsAt: new Date(folder.clock.now()).toISOString() })
+        await folder.clock.advance(3 * hour)
+        expect(server.sentTo('/forgotten')).toEqual(['/forgotten Forgotten resolved'])
+      })
+
+      test("keeps the silence that a schedule's deletion has spared, and restores its edits", async () => {
+        await using folder = await unpack()
+        await using server = await start(folder.path, folder.clock)
+        const pending = async (team: string) =>
+          (await server.get(`/api/v2/silences?filter=team=${team}`)).filter(
+            ({ status }: { status: { state: string } }) => status.state === 'pending',
+          )
+        await folder.clock.advance(hour)
+        expect(await pending('spared')).toHaveLength(1)
+        const headers = { 'x-tocsin-based-on': deletedSchedule.updatedAt }
+        await server.app.server.inject({
+          method: 'POST',
+          url: '/api/tocsin/v1/schedules',
+          headers,
+          payload: deletedSchedule,
+        })
+        expect(await pending('backups')).toContainEqual(expect.objectContaining({ comment: 'edited' }))
+      })
     })
   })

@@ -68,4 +68,11 @@ export interface StateRecording {
    * replica had joined either.
    */
   readonly maybeResolved?: Readonly<Record<string, string>>
+  /** See `storeRareRecords`. Absent in the recordings before 0.17.0, which have no alert `Forgotten` either. */
+  readonly deletedSchedule?: DeletedSchedule
+}
+
+/** The response to the deletion of a schedule. Posting it restores the schedule. */
+export interface DeletedSchedule {
+  readonly updatedAt: string
 }

@@ -20,6 +20,10 @@ test.each(['--history.retention=0', '--history.max-size=0'])('%s turns the histo
   expect(options([flag]).history).toBeUndefined()
 })
 
+test('the history keeps a whole month until a week after its end', () => {
+  expect(options([]).history?.retention).toBeGreaterThanOrEqual((31 + 7) * 86_400_000)
+})
+
 test('the memory flags of Alertmanager 0.35 are accepted, with a warning', () => {
   const { warnings } = options(['--auto-gomemlimit', '--auto-gomemlimit.refresh-interval=1m'])
   expect(warnings.join()).toContain('auto-gomemlimit')

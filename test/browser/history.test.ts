@@ -223,7 +223,7 @@ describe('the search', () => {
     let status = 404
     await page.route('**/api/tocsin/v1/history?*', (route) => route.fulfill({ status, json: 'too slow' }))
     await page.getByRole('navigation').getByRole('link', { name: 'History' }).click()
-    await page.getByText('--history.retention=30d').waitFor()
+    await page.getByText('--history.retention=40d').waitFor()
     status = 400
     await page.getByRole('radiogroup').getByText('Alerts', { exact: true }).click()
     await page.getByRole('alert').getByText('too slow').waitFor()

@@ -61,3 +61,27 @@ test('a noisy week from before a restart shows its advice and the downtime, also
   await page.getByRole('article', { name: 'TargetDown' }).locator('a[href*="simulation"]').click()
   await expect.poll(() => page.locator('.cm-content').innerText()).toContain('group_by: [alertname]')
 })
+
+test('an alert without a route comes first, and the report can be for each team, and for last month', async () => {
+  await using sink = await openWebhookSink()
+  await using fixture = await pageFixture({
+    configuration: `route: { receiver: nobody, group_by: [team], group_wait: 1s, routes: [{ matchers: ['team=~"db|web"'], receiver: hook }] }
+receivers: [{ name: nobody }, { name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
+`,
+  })
+  await fixture.fire(...['db', 'web', '<b>serach'].map((team) => ({ labels: { alertname: 'Slow', team } })))
+  await untilRecorded(fixture.router, 2)
+  await using opened = await fixture.open('/history/report', { timezoneId: 'Asia/Tokyo' })
+  const { page } = opened
+  await expect.poll(() => page.getByRole('main').innerText()).toMatch(/1 alert reached no one.*Slow team=<b>serach/s)
+  expect(await page.getByText('No findings').count()).toBe(0)
+  await page.getByLabel('Rows').selectOption({ label: 'By team' })
+  const rows = page.getByRole('table', { name: 'By team' }).getByRole('row')
+  await expect.poll(() => rows.count()).toBe(4)
+  expect(await rows.filter({ hasText: 'web' }).innerText()).toMatch(/^web\s+1\s+1\s+1\s/)
+  expect(await seriousFaults(page)).toEqual([])
+  await page.getByLabel('Time', { exact: true }).selectOption({ label: 'Last month' })
+  await page.getByText(/^\w+ 1\s–\s(?:2[89]|3[01]), \d+\. The history has nothing before/).waitFor()
+  expect(page.url()).toMatch(/by=team&from=[\d-]+T15:00:00.000Z&to=[\d-]+T15:00:00.000Z$/)
+  expect(opened.complaints).toEqual([])
+})

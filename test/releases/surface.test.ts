@@ -9,6 +9,7 @@ import { recordedSurface, today } from './release.ts'
 /** Wrong results of a release that have been corrected, each with its reason. */
 const corrected: Readonly<Record<string, string>> = {
   'tocsin template render --template.text= exits with 1': 'amtool and the release before it exit with 0',
+  'flag of serve: --history.retention has the default 30d': 'the report of last month needs 40 days',
 }
 
 let surface: ReadonlySet<string>

@@ -38,9 +38,14 @@ export function stepsOf(
   { receivers, config }: Pick<Generation, 'receivers'> & { readonly config: Pick<Generation['config'], 'rotas'> },
 ): readonly Step[] {
   if (escalate.length === 0 || !(receivers.get(from)?.length || config.rotas.has(from))) return []
+  return withIds(escalate).map((step) => ({ ...step, from }))
+}
+
+/** Gives the entries of a route's `escalate` their ids. */
+export function withIds(escalate: readonly EscalationStep[]): readonly Omit<Step, 'from'>[] {
   return escalate.map(({ after, receiver }, index) => {
     const earlier = escalate.slice(0, index).filter((step) => step.receiver === receiver).length
-    return { after, receiver, from, id: earlier === 0 ? receiver : `${receiver}#${earlier + 1}` }
+    return { after, receiver, id: earlier === 0 ? receiver : `${receiver}#${earlier + 1}` }
   })
 }
 

@@ -146,6 +146,11 @@ export function readPastTime(flag: string, text: string, now = new SystemClock()
   return readTime(flag, text, { before: now })
 }
 
+/** Lets a date such as `2026-01-31` mean the start of that day, for a flag that limits a period. */
+export function withMidnight(time: string): string {
+  return /^\d{4}-\d\d-\d\d$/.test(time) ? `${time} 00:00` : time
+}
+
 /** Formats a time in milliseconds since the epoch for the API. */
 export function wireTime(instant: number): string {
   return new Date(instant).toISOString()

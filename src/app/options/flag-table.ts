@@ -65,7 +65,7 @@ export const serverFlags = {
     help: 'How often to remove silences and log entries older than the retention period. Changes are written to disk immediately, regardless of this interval.',
   }),
   'history.retention': duration({
-    default: '30d',
+    default: '40d',
     help: 'How long to keep the history of alerts and notifications. Zero disables the history. (Tocsin only)',
   }),
   'history.max-size': bytes({

@@ -213,7 +213,12 @@ export interface ScannedColumns {
   readonly group: readonly (number | null)[]
   readonly receiver: readonly (string | null)[]
   readonly integration: readonly (string | null)[]
-  /** As JSON. Only of entries without alerts and without a group. */
+  /** Of a notification: see `RecordedDetails.ended`. */
+  readonly ended: readonly (readonly Fingerprint[] | null)[]
+  /**
+   * As JSON. Only of entries without alerts and without a group, of acknowledgements, and of alerts whose receiver has
+   * no integrations.
+   */
   readonly details: readonly (string | null)[]
 }
 

@@ -45,7 +45,7 @@ const maxSummary: Duration = 7 * day
 /** All summaries that are requested within this time end at the same time, so that their readers can share them. */
 const summaryInterval: Duration = 5 * second
 
-export const historyIsOff = errorResponse(404, 'the history is off: start Tocsin with --history.retention=30d')
+export const historyIsOff = errorResponse(404, 'the history is off: start Tocsin with --history.retention=40d')
 
 /** Describes `historyIsOff`. */
 export const withoutHistory = refusal('The history is off')

@@ -17,8 +17,8 @@ const maxPage = { entries: 2 ** 13, alerts: 100_000 }
 const entries = 'entries e INDEXED BY entries_by_time'
 const inPage = '(e.at, e.id) > (:fromAt, :fromId) AND (e.at, e.id) <= (:toAt, :toId)'
 
-/** A receiver without integrations has no effect on any figure. */
-const isDiscarded = `kind = 'alerts suppressed' AND details ->> 'reason' IS '${noIntegrations}'`
+const hasDetails = `alert_count = 0 AND group_key IS NULL OR kind = 'alert acknowledged'
+  OR kind = 'alerts suppressed' AND details ->> 'reason' IS '${noIntegrations}'`
 
 /** Returns the next entries after a position. A page may be empty although more follow. */
 export function scanHistory(database: Database.Database, { kinds, after, to }: HistoryScan): ScannedPage {
@@ -34,9 +34,10 @@ export function scanHistory(database: Database.Database, { kinds, after, to }: H
       ',"group":', json_group_array(group_key),
       ',"receiver":', json_group_array(receiver),
       ',"integration":', json_group_array(integration),
-      ',"details":', json_group_array(iif(alert_count = 0 AND group_key IS NULL, details)), '}')
+      ',"ended":', json_group_array(json(iif(kind IN ('notification sent', 'notification held'), details -> 'ended'))),
+      ',"details":', json_group_array(iif(${hasDetails}, details)), '}')
     FROM ${entries} LEFT JOIN entry_alerts sole ON sole.entry = iif(alert_count = 1, e.id)
-    WHERE ${inPage} AND kind IN (${kinds.map(() => '?')}) AND NOT (${isDiscarded})`)
+    WHERE ${inPage} AND kind IN (${kinds.map(() => '?')})`)
   return { columns: statement.pluck().get(...kinds, ...kinds, bounds(after, end)) ?? '', next }
 }
 

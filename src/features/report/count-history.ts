@@ -3,6 +3,7 @@
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { findGaps } from '../explain/history-gaps.ts'
 import { type Advice, advise } from './advice/advise.ts'
+import { noisiestFirst } from './counts/counts.ts'
 import type { Reach } from './counts/reach.ts'
 import { readActivity } from './counts/read-activity.ts'
 import { readFailures } from './counts/read-failures.ts'
@@ -11,7 +12,7 @@ import { receiverFilter } from './receiver-filter.ts'
 import type { ReportQuery, ReportSource } from './report-source.ts'
 import type { WireReport } from './schema.ts'
 
-const maxAlerts = 1000
+const maxRows = 1000
 const alertsWithStrip = 10
 
 interface CountedHistory {
@@ -28,7 +29,7 @@ export async function countHistory(source: ReportSource, query: ReportQuery): Pr
   const hasPrevious = historyStart <= from - (to - from)
   const since = hasPrevious ? from - (to - from) : from
   const gaps = [
-    ...(historyStart > from ? [{ cause: 'no history', from, to: historyStart } as const] : []),
+    ...(historyStart > from ? [{ cause: 'no history', from, to: Math.min(historyStart, to) } as const] : []),
     ...(await findGaps(source.history, { from: since, to, explained: since, entries: [] })),
   ]
   const tally = new Tally({ ...query, historyStart, config: source.config })
@@ -37,12 +38,12 @@ export async function countHistory(source: ReportSource, query: ReportQuery): Pr
   const rows = Array.from(tally.alerts, ([alertname, row]) => ({
     alertname,
     row,
-    caused: row.caused,
+    caused: row.counts.caused,
     ...row.counts.toWire(hasPrevious),
   }))
-  rows.sort((a, b) => b.caused - a.caused || b.notifications - a.notifications || b.firings - a.firings)
+  rows.sort(noisiestFirst)
   const advice = new Map<string, readonly Advice[]>()
-  const alerts = rows.slice(0, maxAlerts).map(({ row, ...alert }, rank) => {
+  const alerts = rows.slice(0, maxRows).map(({ row, ...alert }, rank) => {
     const { alertname } = alert
     const routes = tally.reach.routesOf(alertname).filter(({ receiver }) => receiver === (query.receiver ?? receiver))
     const own = row.symptoms
@@ -56,7 +57,7 @@ export async function countHistory(source: ReportSource, query: ReportQuery): Pr
       ...alert,
       receivers: [...row.receivers].sort(),
       findings: own.map(({ finding }) => finding),
-      ...(hasStrip && { strip: row.counts.strip }),
+      ...(hasStrip && { strip: row.strip.toWire() }),
     }
   })
   const receivers = Array.from(tally.receivers, ([receiver, counts]) => ({ receiver, ...counts.toWire(hasPrevious) }))
@@ -66,12 +67,15 @@ export async function countHistory(source: ReportSource, query: ReportQuery): Pr
     timeZone,
     total: tally.total.toWire(hasPrevious),
     failures: await readFailures(source, selection, tally),
+    unrouted: tally.unrouted.toWire(),
     heartbeats: Array.from(tally.heartbeats, ([alertname, notifications]) => ({ alertname, notifications })),
     alertCount: rows.length,
     alerts,
     receivers: receivers.sort((a, b) => b.notifications - a.notifications),
+    ...(tally.byLabel && { by: tally.byLabel.toWire(hasPrevious, maxRows) }),
+    labelNames: [...tally.labelNames].slice(0, maxRows).sort(),
     ...tally.calendar.toWire(),
-    unused: tally.unused(),
+    unused: historyStart < to ? tally.unused() : { routes: [], receivers: [], silences: [] },
     gaps: gaps.map((gap) => ({ cause: gap.cause, from: isoTime(gap.from ?? since), to: isoTime(gap.to) })),
   }
   return { report, advice, reach: tally.reach }

@@ -2,7 +2,9 @@
 
 import { type Cell, formatCsv } from '../../model/csv.ts'
 import { second } from '../../model/time/instant.ts'
-import type { WireFinding, WireReport, WireReportCounts } from './schema.ts'
+import type { WireFinding, WireReport, WireReportCounts, WireReportedAlert } from './schema.ts'
+
+type Row = WireReportCounts & Partial<Pick<WireReportedAlert, 'caused' | 'findings'>> & { readonly value?: string }
 
 const sums = [
   'notifications',
@@ -15,28 +17,47 @@ const sums = [
   'silenced',
 ] as const
 
-/** Returns one row for each alert name and each receiver. Of several findings, a row has the first. */
-export function reportCsv({ alerts, receivers }: Pick<WireReport, 'alerts' | 'receivers'>): string {
-  const rows = [
-    [
-      'type',
-      'name',
-      ...sums,
-      'median_seconds',
-      'median_seconds_to_answer',
-      'finding',
-      'advice',
-      'saved',
-      'later',
-      'never',
-      'acknowledged_later',
-      'acknowledged_never',
-      'caused',
-    ],
-    ...alerts.map((alert) => ['alert', alert.alertname, ...cellsOf(alert, alert.findings[0]), alert.caused]),
-    ...receivers.map((counts) => ['receiver', counts.receiver, ...cellsOf(counts), '']),
+const pageSums = ['pages', 'escalatedPages', 'answeredPages'] as const
+
+const header = [
+  'type',
+  'name',
+  ...sums,
+  'median_seconds',
+  'median_seconds_to_answer',
+  'finding',
+  'advice',
+  'saved',
+  'later',
+  'never',
+  'acknowledged_later',
+  'acknowledged_never',
+  'caused',
+  'pages',
+  'escalated_pages',
+  'answered_pages',
+]
+
+/**
+ * Returns one row for each alert name and each receiver. Of several findings, a row has the first. The rows for the
+ * values of a label come first, and a last column has that value.
+ */
+export function reportCsv({ alerts, receivers, by }: Pick<WireReport, 'alerts' | 'receivers' | 'by'>): string {
+  const rowOf = (type: string, name: string, counts: Row): readonly Cell[] => [
+    type,
+    name,
+    ...cellsOf(counts, counts.findings?.[0]),
+    counts.caused,
+    ...pageSums.map((key) => counts[key]),
+    ...(by ? [counts.value] : []),
   ]
-  return formatCsv(rows)
+  return formatCsv([
+    by ? [...header, 'value'] : header,
+    ...(by?.values.map((counts) => rowOf('value', counts.value, counts)) ?? []),
+    ...(by?.alerts.map((counts) => rowOf('alert and value', counts.alertname, counts)) ?? []),
+    ...alerts.map((counts) => rowOf('alert', counts.alertname, counts)),
+    ...receivers.map((counts) => rowOf('receiver', counts.receiver, counts)),
+  ])
 }
 
 function cellsOf(

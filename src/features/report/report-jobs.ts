@@ -24,7 +24,7 @@ export function reportJobs(clock: Pick<Clock, 'now'>): ReportJobs {
       const source: ReportSource = {
         config: withPartsInForce(decodeUpload(upload), upload),
         history,
-        historyStart: await findStart(history, request.to),
+        historyStart: await findStart(history, request.now),
         current: await Array.fromAsync(current()),
       }
       const query = {

@@ -4,12 +4,12 @@ import * as v from 'valibot'
 import type { ApiDeps } from '../../api/api-deps.ts'
 import { invalidRequest, problem } from '../../api/api-route.ts'
 import { problemResponse } from '../../api/response/api-response.ts'
-import { defineRoute, type TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
+import { defineRoute, type TocsinRoute, timeParameter } from '../../api/tocsin/tocsin-route.ts'
 import { alertParameters, parseFilter } from '../../api/v2/matcher-parameters.ts'
 import * as w from '../../api/wire.ts'
 import { nearestName } from '../../model/nearest-name.ts'
 import { parseDuration } from '../../model/time/duration.ts'
-import { type Duration, day } from '../../model/time/instant.ts'
+import { type Duration, day, type Instant } from '../../model/time/instant.ts'
 import { findZone } from '../../model/time/typed-time.ts'
 import { reportIfBug } from '../../platform/bug-reports.ts'
 import { WorkerBusyError, WorkerEndedError } from '../../platform/event-loop/workers/worker-pool.ts'
@@ -17,14 +17,21 @@ import { historyIsOff, withoutHistory } from '../history/history-routes.ts'
 import type { HistoryReader } from '../history/searchable-history.ts'
 import { progressResponse } from '../simulation/api/simulation-routes.ts'
 import { reportCsv } from './report-csv.ts'
+import type { Period } from './report-source.ts'
 import type { ReportWorkers } from './report-workers.ts'
 import { WireReport } from './schema.ts'
+
+/** A leap year. */
+const maxLength: Duration = 366 * day
 
 const parameters = {
   last: w.optional(
     w.parsed(readLength, 'must be a duration such as 7d, up to 1y'),
-    'The length of the period, which ends now. `7d` by default.',
+    'The length of the period, in place of `from`. `7d` by default.',
   ),
+  from: timeParameter('The start of the period, such as `2026-12-01T00:00:00+01:00`.'),
+  to: timeParameter('The end of the period, which is not part of it. By default and at the latest, now.'),
+  by: w.optional(w.text, 'A label such as `team`. Adds the figures for each of its values.'),
   receiver: w.optional(
     w.text,
     'Counts only the notifications of this receiver. For a rota, these are the ones that reached its members through it. For a member, they include those of all its rotas.',
@@ -69,10 +76,20 @@ export function reportRoute(
       if (unknown) return problemResponse(400, unknown)
       const filter = await parseFilter(rawQuery, api)
       if (!filter.ok) return filter.response
-      const { last = 7 * day, time_zone: timeZone = 'UTC', replays = 10, format } = query
-      const to = api.clock.now()
+      const { time_zone: timeZone = 'UTC', replays = 10, format } = query
+      const now = api.clock.now()
+      const period = periodOf(query, now)
+      if (typeof period === 'string') return problemResponse(400, period)
       const matchers = filter.value.map(({ type, name, value }) => ({ type, name, value }))
-      const request = { from: to - last, to, receiver: query.receiver || undefined, matchers, timeZone, replays }
+      const request = {
+        ...period,
+        now,
+        receiver: query.receiver || undefined,
+        by: query.by || undefined,
+        matchers,
+        timeZone,
+        replays,
+      }
       // Reports have a queue of their own, and must not keep other readers out.
       releaseSlot()
       if (format === 'jsonl') return progressResponse((send) => workers.report(request, untilClosed(), send), describe)
@@ -87,6 +104,22 @@ export function reportRoute(
   })
 }
 
+/** Returns the period that the parameters ask for, or an error. */
+function periodOf(
+  {
+    last,
+    from: start,
+    to: end = Number.POSITIVE_INFINITY,
+  }: Readonly<Partial<Record<'last' | 'from' | 'to', number | undefined>>>,
+  now: Instant,
+): Period | string {
+  if (start !== undefined && last !== undefined) return 'from and last both set the start of the period: leave one out'
+  const to = Math.min(end, now)
+  const from = start ?? to - (last ?? 7 * day)
+  if (from >= to) return from >= end ? 'from must be earlier than to' : 'from must be in the past'
+  return to - from > maxLength ? 'from must be at most a year before to' : { from, to }
+}
+
 /** Returns an error, unless the configuration has the receiver, or the history. */
 async function unknownReceiver(receiver: string, history: HistoryReader, api: ApiDeps): Promise<string | undefined> {
   const names = api.config().receivers.map(({ name }) => name)
@@ -98,7 +131,7 @@ async function unknownReceiver(receiver: string, history: HistoryReader, api: Ap
 function readLength(text: string): Duration | undefined {
   try {
     const length = parseDuration(text)
-    return length > 0 && length <= 365 * day ? length : undefined
+    return length > 0 && length <= maxLength ? length : undefined
   } catch {
     return undefined
   }

@@ -12,6 +12,10 @@ export interface Period {
 }
 
 export interface ReportQuery extends Period {
+  /** No earlier than `to`. What happens until then decides whether a page of the period was answered. */
+  readonly now: Instant
+  /** The label whose values get rows of their own. */
+  readonly by: string | undefined
   readonly receiver: string | undefined
   readonly matchers: readonly Matcher[]
   /** Such as `Europe/Berlin`. */
@@ -26,4 +30,9 @@ export interface ReportSource {
   readonly historyStart: Instant
   /** The alerts and silences that the server has now. They may be older than the history. */
   readonly current: readonly CurrentItem[]
+}
+
+/** Whether a time is after a report's period. Midnight belongs to the month that it begins, so it counts only once. */
+export function isAfterPeriod({ to, now }: Pick<ReportQuery, 'to' | 'now'>, at: Instant): boolean {
+  return at >= to && to < now
 }

@@ -2,8 +2,12 @@
 
 import * as v from 'valibot'
 import * as w from '../../api/wire.ts'
+import { WireUnrouted } from '../simulation/schema.ts'
 
 export const WireReportCounts = w.component('ReportCounts', 'A notification with several alert names counts for each of them, and once in the total.', {
+  pages: w.about(w.number, 'How often a receiver was told of a new firing alert, by however many integrations.'),
+  escalatedPages: w.about(w.number, 'The pages after which a later step was notified before anyone answered.'),
+  answeredPages: w.about(w.number, 'The pages that were acknowledged or silenced before they escalated, and before the next member of the rota was paged.'),
   notifications: w.number,
   previous: w.optional(w.number, 'The notifications of the period before. Absent unless the history covers that period.'),
   night: w.about(w.number, 'The notifications from 22:00 to 07:00.'),
@@ -13,9 +17,9 @@ export const WireReportCounts = w.component('ReportCounts', 'A notification with
   firings: w.about(w.number, 'How many times an alert fired. For a receiver: those of which it was notified.'),
   acknowledged: w.number,
   silenced: w.number,
-  answered: w.about(w.number, 'The firings that were acknowledged or silenced.'),
+  answered: w.about(w.number, 'The firings that were acknowledged or silenced. For a receiver, this and the two fields before count only answers to its pages that came in time.'),
   medianDuration: w.optional(w.number, 'How long a firing lasted, in milliseconds.'),
-  medianTimeToAnswer: w.optional(w.number, 'In milliseconds. Firings that began under a silence are left out.'),
+  medianTimeToAnswer: w.optional(w.number, 'In milliseconds, from the start of a firing. For a receiver: from its page. What was answered from the start is left out.'),
 })
 export type WireReportCounts = w.Json<typeof WireReportCounts>
 
@@ -76,15 +80,26 @@ export const WireFinding = w.component('Finding', 'Why an alert is noise, and wh
 })
 export type WireFinding = w.Json<typeof WireFinding>
 
+const caused = w.about(w.number, 'The notifications in which it was new or resolved, and the repeats. Others have only listed it.')
+
 export const WireReportedAlert = w.component('ReportedAlert', undefined, {
   alertname: w.text,
   ...WireReportCounts.entries,
-  caused: w.about(w.number, 'The notifications in which it was new or resolved, and the repeats. Others have only listed it.'),
+  caused,
   receivers: w.about(w.list(w.text), 'Those that got its notifications.'),
   findings: w.list(WireFinding),
   strip: w.optional(w.object({ firings: w.list(w.number), notifications: w.list(w.number) }), 'The period in equal slots. Only for the first alerts, and those with findings.'),
 })
 export type WireReportedAlert = w.Json<typeof WireReportedAlert>
+
+export const WireLabelRows = w.component('LabelRows', 'The figures for each value of a label. Alerts without the label have the empty value.', {
+  label: w.text,
+  valueCount: w.number,
+  values: w.about(w.list(w.object({ value: w.text, ...WireReportCounts.entries, caused })), 'The thousand that have caused the most notifications, in that order.'),
+  alertCount: w.about(w.number, 'The number of combinations of an alert name and a value.'),
+  alerts: w.about(w.list(w.object({ alertname: w.text, value: w.text, ...WireReportCounts.entries, caused })), 'The first thousand, in the same order.'),
+})
+export type WireLabelRows = w.Json<typeof WireLabelRows>
 
 export const WireFailures = w.component('ReportedFailures', 'The failed attempts of one integration.', {
   receiver: w.text,
@@ -108,10 +123,13 @@ export const WireReport = w.component('Report', 'Which alerts are noise, and wha
   timeZone: w.text,
   total: WireReportCounts,
   failures: w.about(w.list(WireFailures), 'The least reliable integration first.'),
+  unrouted: WireUnrouted,
   heartbeats: w.about(w.list(w.object({ alertname: w.text, notifications: w.number })), 'The alerts that are meant to fire always. No other figure counts them.'),
   alertCount: w.about(w.number, 'The number of alert names.'),
   alerts: w.about(w.list(WireReportedAlert), 'The thousand that have caused the most notifications, in that order.'),
   receivers: w.list(w.object({ receiver: w.text, ...WireReportCounts.entries })),
+  by: w.optional(WireLabelRows, 'Only with the parameter `by`.'),
+  labelNames: w.about(w.list(w.text), 'Up to a thousand labels of the alerts, for `by`.'),
   days: w.list(w.object({ ...range, notifications: w.number, previous: w.about(w.number, 'What the history has of the same time, one period earlier.') })),
   hours: w.about(
     w.list(w.object({ notifications: w.number, latest: w.optional(w.time, 'The start of the last such hour with a notification.') })),

@@ -69,6 +69,26 @@ export const WireAffectedAlerts = w.component('AffectedAlerts', undefined, {
 })
 export type WireAffectedAlerts = w.Json<typeof WireAffectedAlerts>
 
+export const WireUnrouted = w.component(
+  'Unrouted',
+  'Alerts that no route has taken, and that reached no one because the root route has no integrations. Heartbeats and severities below warning are left out.',
+  {
+    count: w.about(w.number, 'The number of alerts.'),
+    groups: w.about(
+      w.list(
+        w.object({
+          alertname: w.text,
+          labels: w.about(w.map(w.text), "Those that the root's routes look at. A label that the alerts lack is empty."),
+          count: w.number,
+          lastAt: w.about(w.time, 'When the last of them began to fire.'),
+        }),
+      ),
+      'The first hundred, beginning with the most severe.',
+    ),
+  },
+)
+export type WireUnrouted = w.Json<typeof WireUnrouted>
+
 export const WireComposeFailure = w.component('ComposeFailure', undefined, {
   receiver: w.text,
   integration: w.text,
@@ -103,6 +123,7 @@ export const WireSimulation = w.component(
     total: WireNotificationCounts,
     receivers: w.list(WireReceiverCounts),
     hours: w.about(w.list(WireHourCounts), 'The hours with notifications, in order. They begin when they do in UTC.'),
+    unrouted: w.about(WireUnrouted, 'Those of `noLongerNotified` that no route would have taken.'),
     noLongerNotified: w.about(WireAffectedAlerts, 'Alerts of which a receiver was notified, and no receiver would have been.'),
     newlyNotified: w.about(WireAffectedAlerts, 'Alerts of which no receiver was notified, and one would have been.'),
     rerouted: w.about(WireAffectedAlerts, 'Alerts of which other receivers would have been notified than were.'),

@@ -111,7 +111,7 @@ ${ownTable('open-page')}
 
 ## The report on noisy alerts
 
-With a week of history in which 50 rules were short-lived (\`report\`).
+With a week and a month of history in which 50 rules were short-lived (\`report\`).
 
 ${ownTable('report')}
 

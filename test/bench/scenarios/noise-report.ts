@@ -16,7 +16,10 @@ const sizes = { full: 1_000_000, short: 10_000 }
 const entriesPerFiring = 6
 const names = 50
 const instances = 40
-const directory = 'report'
+const periods = [
+  { days: 7, query: '', keys: ['counts', 'replay'] },
+  { days: 31, query: '&by=instance', keys: ['month', 'month replay'] },
+]
 
 const configuration = `
 route: { receiver: hook, group_by: [alertname, instance], routes: [{ matchers: [alertname=Probe], receiver: none }] }
@@ -25,7 +28,7 @@ receivers: [{ name: none }, { name: hook, webhook_configs: [{ url: 'http://recei
 
 export const noiseReport: Scenario = {
   name: 'report',
-  title: `The report on a week in which ${names} rules were short-lived`,
+  title: `The report on a week and a month in which ${names} rules were short-lived`,
   maxRounds: 1,
   measures: (form) => [
     {
@@ -36,50 +39,54 @@ export const noiseReport: Scenario = {
       cpu: {},
     },
     { key: 'replay', title: 'the counts and one replay', unit: 'ms', better: 'less', cpu: {} },
+    { key: 'month', title: 'counts of as many entries in a month, by instance', unit: 'ms', better: 'less', cpu: {} },
+    { key: 'month replay', title: 'those counts and one replay', unit: 'ms', better: 'less', cpu: {} },
     { key: 'health', title: 'slowest /-/healthy meanwhile', unit: 'ms', better: 'less' },
   ],
   async round(stage) {
     if (stage.kind !== 'tocsin') return { figures: {}, faults: [] }
     const firings = Math.ceil(sizes[stage.form] / entriesPerFiring)
-    await writeHistory(dataDirectory(stage.kind, (await stage.files(configuration, directory)).path), firings)
-    const server = await stage.start({ configuration }, directory)
     const figures: Record<string, { value: number; cpu: number }> = {}
     const faults: (string | undefined)[] = []
-    const { worst } = await withProbes(server, async () => {
-      for (const [replays, key] of ['counts', 'replay'].entries()) {
-        const startedAt = performance.now()
-        const cpu = server.cpu()
-        const { total, alerts }: WireReport = JSON.parse(
-          String(await server.read(`/api/tocsin/v1/report?replays=${replays}`)),
-        )
-        figures[key] = { value: performance.now() - startedAt, cpu: server.cpu() - cpu }
-        faults.push(expectCount('notifications', total.notifications, 2 * firings))
-        faults.push(
-          expectCount('saved', alerts[0]?.findings[0]?.saved ?? 0, replays * 2 * (Math.ceil(firings / names) - 1)),
-        )
-      }
-    })
-    return {
-      figures: { ...figures, health: { value: worst.health } },
-      faults: faults.filter((fault) => fault !== undefined),
+    let health = 0
+    for (const { days, query, keys } of periods) {
+      const directory = `report-${days}`
+      await writeHistory(dataDirectory(stage.kind, (await stage.files(configuration, directory)).path), firings, days)
+      const server = await stage.start({ configuration, flags: ['--history.retention=40d'] }, directory)
+      const { worst } = await withProbes(server, async () => {
+        for (const [replays, key] of keys.entries()) {
+          const startedAt = performance.now()
+          const cpu = server.cpu()
+          const { total, alerts }: WireReport = JSON.parse(
+            String(await server.read(`/api/tocsin/v1/report?last=${days}d&replays=${replays}${query}`)),
+          )
+          figures[key] = { value: performance.now() - startedAt, cpu: server.cpu() - cpu }
+          faults.push(expectCount('notifications', total.notifications, 2 * firings))
+          faults.push(
+            expectCount('saved', alerts[0]?.findings[0]?.saved ?? 0, replays * 2 * (Math.ceil(firings / names) - 1)),
+          )
+        }
+      })
+      health = Math.max(health, worst.health)
     }
+    return { figures: { ...figures, health: { value: health } }, faults: faults.filter((fault) => fault !== undefined) }
   },
 }
 
-async function writeHistory(folder: string, firings: number): Promise<void> {
+async function writeHistory(folder: string, firings: number, days: number): Promise<void> {
   await mkdir(folder, { recursive: true })
   using database = new HistoryDatabase({
     path: join(folder, 'history.db'),
-    retention: 30 * day,
+    retention: 40 * day,
     maxSize: Number.MAX_SAFE_INTEGER,
     clock: Date,
   })
-  database.writeAll(batches(firings))
+  database.writeAll(batches(firings, days))
 }
 
 /** Yields what a server records of each firing. */
-function* batches(firings: number): Generator<HistoryBatch> {
-  const length = 7 * day - 2 * hour
+function* batches(firings: number, days: number): Generator<HistoryBatch> {
+  const length = days * day - 2 * hour
   const start = Date.now() - hour - length
   for (let index = 0; index < firings; index++) {
     const labels = LabelSet.fromRecord({

@@ -129,3 +129,17 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
       .poll(async () => (await reportOf(router)).alerts.map(({ notifications }) => notifications))
       .toEqual([2, 2, 2])
 })
+
+test.concurrent('the command takes dates and a label, and says what its CSV lacks', async ({ expect }) => {
+  await using scratch = await scratchDirectory()
+  const configFile = await scratch.write('alertmanager.yml', 'route: { receiver: none }\nreceivers: [{ name: none }]')
+  await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
+  await router.post('/api/v2/alerts', [{ labels: { alertname: 'Slow', team: 'db' } }])
+  const report = (...flags: string[]) => runCommand(['report', `--alertmanager.url=${router.url}`, ...flags])
+  expect(await report('--from=-1h', '--by=team', '--csv')).toMatchObject({
+    stdout: expect.stringContaining('\nvalue,db,'),
+    stderr: expect.stringContaining('The history has nothing before'),
+  })
+  const { from, to } = JSON.parse((await report('--from=2025-12-01', '--to=2026-01-01', '--output=json')).stdout)
+  expect([new Date(from), new Date(to)]).toEqual([new Date(2025, 11, 1), new Date(2026, 0, 1)])
+})

@@ -5,6 +5,7 @@ import type {
   WireAffectedFirings,
   WireFailures,
   WireFinding,
+  WireLabelRows,
   WireReport,
   WireReportCounts,
   WireReportedAlert,
@@ -17,6 +18,7 @@ import { formatDuration } from '../../../model/time/duration.ts'
 import { type Duration, day, hour, minute, second } from '../../../model/time/instant.ts'
 import { formatTable, trimmedLines } from '../output/align-columns.ts'
 import type { Screen } from '../output/screen.ts'
+import { unroutedLines } from '../output/unrouted-lines.ts'
 import { singleLine } from './single-line.ts'
 
 type LocalTime = (text: string) => string
@@ -26,12 +28,15 @@ type Line = string | { readonly toCopy: string }
 
 /** Alerts with findings are listed beyond this number. */
 const maxAlerts = 20
+const maxValues = 100
 const maxExamples = 3
 
-const countHeader = ['Sent', 'Before', 'Wake-ups', 'Weekend', 'Escalated', 'Median', 'Answered']
+const countHeader = ['Pages', 'Sent', 'Before', 'Wake-ups', 'Weekend', 'Escalated', 'Median']
+
+const alertHeader = ['Caused', ...countHeader, 'Answered']
 
 /** The columns that a narrow terminal does without, in this order. */
-const minorColumns = ['Weekend', 'Escalated', 'Caused', 'Before', 'Median', 'Answered', 'Wake-ups']
+const minorColumns = ['Weekend', 'Caused', 'Before', 'Median', 'Escalated', 'Answered', 'Wake-ups', 'Answered in time']
 
 const gapTexts = {
   'no history': 'the history does not go back that far',
@@ -51,13 +56,27 @@ const objectionTexts: Readonly<Record<Objection, string>> = {
 
 /** @param localTime converts a time of the API for the reader */
 export function formatReport(report: WireReport, localTime: LocalTime, screen?: Screen): string {
-  const { total, unused, alertCount } = report
-  const period = formatDuration(Date.parse(report.to) - Date.parse(report.from))
+  const { total, unused, unrouted, alertCount, by } = report
+  const period = formatDuration(Math.round((Date.parse(report.to) - Date.parse(report.from)) / second) * second)
   const before = total.previous === undefined ? '' : ` (${total.previous} in the previous period)`
   const alerts = report.alerts.filter(({ findings }, rank) => rank < maxAlerts || findings.length > 0)
-  const alertHeader = ['Alert', 'Caused', ...countHeader]
-  const withAdvice = [[...alertHeader, 'Finding', 'Advice', 'Would have meant'], alerts.flatMap(alertRows)] as const
-  const wideTable = screen && alerts.length > 0 ? screen.table(...withAdvice) : table(...withAdvice)
+  const withAdvice = [
+    ['Alert', ...alertHeader, 'Finding', 'Advice', 'Would have meant'],
+    alerts.flatMap(alertRows),
+  ] as const
+  // Advice is for all alerts of a name, so it does not belong into the row of one value.
+  const wideTable = by ? undefined : screen && alerts.length > 0 ? screen.table(...withAdvice) : table(...withAdvice)
+  const alertTables = by
+    ? labelTables(by, screen)
+    : [
+        wideTable ??
+          table(
+            ['Alert', ...alertHeader],
+            alerts.map((alert) => [alert.alertname, ...alertCells(alert)]),
+            screen,
+          ),
+        moreRows(alertCount - alerts.length),
+      ]
   const changes = alerts.flatMap(({ alertname, findings }) =>
     findings.map((finding, index) => [
       `${index === 0 ? '' : finding.objection ? 'Also: ' : 'Or instead: '}${alertname} is ${finding.kind}.`,
@@ -71,6 +90,7 @@ export function formatReport(report: WireReport, localTime: LocalTime, screen?: 
   const sections: readonly (readonly Line[])[] = [
     [
       `${counted(total.notifications, 'notification')} in ${period}${before}, ${counted(total.wakings, 'wake-up')} at night (${report.timeZone})`,
+      `${counted(total.pages, 'page')} from ${localTime(report.from)} to ${localTime(report.to)}`,
       ...report.heartbeats.map(
         ({ alertname, notifications }) => `Counted separately: ${notifications} for the heartbeat ${alertname}.`,
       ),
@@ -78,15 +98,16 @@ export function formatReport(report: WireReport, localTime: LocalTime, screen?: 
         ({ cause, from, to }) => `Not counted from ${localTime(from)} to ${localTime(to)}: ${gapTexts[cause]}.`,
       ),
     ],
+    unrouted.count === 0
+      ? []
+      : [
+          `${counted(unrouted.count, 'alert')} reached no one: no route matched, and the root route has no integrations.`,
+          ...unroutedLines(unrouted, localTime),
+        ],
     report.failures.flatMap((failures) => failureLines(failures, localTime)),
-    wideTable ?? table(alertHeader, alerts.map(alertCells), screen),
-    alertCount > alerts.length ? [`And ${alertCount - alerts.length} more: add matchers, or use --csv.`] : [],
-    table(
-      ['Receiver', ...countHeader],
-      report.receivers.map((counts) => [counts.receiver, ...countCells(counts)]),
-      screen,
-    ),
-    ...(changes.length + report.failures.length === 0 ? [['No findings.']] : changes),
+    ...alertTables,
+    table(['Receiver', ...countHeader, 'Answered in time'], report.receivers.map(receiverCells), screen),
+    ...(changes.length + report.failures.length + unrouted.count === 0 ? [['No findings.']] : changes),
     [
       ...unused.routes.map((route) => `No alert has reached the route ${route.matchers} (${formatOrigin(route)}).`),
       ...unused.receivers.map((name) => `No alert has reached the receiver ${name}.`),
@@ -121,27 +142,54 @@ function table(header: readonly string[], rows: readonly (readonly string[])[], 
   return trimmedLines(formatTable(header, printableRows).trimEnd())
 }
 
-function alertCells(alert: WireReportedAlert): readonly string[] {
-  return [alert.alertname, String(alert.caused), ...countCells(alert)]
+function moreRows(count: number): readonly string[] {
+  return count > 0 ? [`And ${count} more: add matchers, or use --csv.`] : []
+}
+
+function labelTables(by: WireLabelRows, screen: Screen | undefined): readonly (readonly string[])[] {
+  const shown = (value: string): string => value || `(no ${by.label})`
+  const values = by.values.slice(0, maxValues).map((row) => [shown(row.value), ...alertCells(row)])
+  const alerts = by.alerts
+    .slice(0, maxAlerts)
+    .map((row) => [`${row.alertname} (${row.value || `no ${by.label}`})`, ...alertCells(row)])
+  return [
+    table([by.label, ...alertHeader], values, screen),
+    moreRows(by.valueCount - values.length),
+    table([`Alert (${by.label})`, ...alertHeader], alerts, screen),
+    moreRows(by.alertCount - alerts.length),
+  ]
 }
 
 function alertRows(alert: WireReportedAlert): readonly (readonly string[])[] {
-  const counts = alertCells(alert)
+  const counts = [alert.alertname, ...alertCells(alert)]
   const [first = ['', '', ''], ...others] = alert.findings.map((each) =>
     each.objection ? [each.kind, '-', ''] : [each.kind, each.advice, outcomeOf(each)],
   )
   return [[...counts, ...first], ...others.map((cells) => [...counts.map(() => ''), ...cells])]
 }
 
+function alertCells(row: WireReportCounts & { readonly caused: number }): readonly string[] {
+  return [String(row.caused), ...countCells(row), answerCell(row.answered, row.firings, row.medianTimeToAnswer)]
+}
+
+function receiverCells(row: WireReport['receivers'][number]): readonly string[] {
+  return [row.receiver, ...countCells(row), answerCell(row.answeredPages, row.pages, row.medianTimeToAnswer)]
+}
+
 function countCells(counts: WireReportCounts): readonly string[] {
-  const { notifications, previous = '-', wakings, weekend, escalations, firings, answered, medianTimeToAnswer } = counts
-  const soon = medianTimeToAnswer === undefined ? '' : ` in ${rounded(medianTimeToAnswer)}`
-  const share = firings === 0 ? '-' : `${Math.round((100 * answered) / firings)} %${soon}`
-  return [notifications, previous, wakings, weekend, escalations, rounded(counts.medianDuration), share].map(String)
+  const { pages, notifications, previous = '-', wakings, weekend, escalatedPages, medianDuration } = counts
+  return [pages, notifications, previous, wakings, weekend, escalatedPages, rounded(medianDuration)].map(String)
+}
+
+function answerCell(answered: number, all: number, median: Duration | undefined): string {
+  if (all === 0) return '-'
+  // One missed page among 300 is not 100 %.
+  const percent = Math.min(Math.round((100 * answered) / all), answered < all ? 99 : 100)
+  return `${percent} %${median === undefined ? '' : ` in ${rounded(median)}`}`
 }
 
 function outcomeOf({ saved, later, never }: WireFinding): string {
-  if (saved === undefined) return 'not replayed: name this alert, or shorten --last'
+  if (saved === undefined) return 'not replayed: name this alert, or choose a shorter period'
   const price = (firings: WireAffectedFirings | undefined, when: string): string =>
     firings?.count
       ? `; ${firings.count} ${when}${firings.acknowledged > 0 ? ` (${firings.acknowledged} acknowledged!)` : ''}`

@@ -9,7 +9,7 @@ import { defineCommand } from '../command.ts'
 import { localTimes } from '../output/output-format.ts'
 import { printList } from '../output/print-list.ts'
 import { styled } from '../output/terminal.ts'
-import { readStartTime, readTime, wireTime } from '../read-arguments.ts'
+import { readStartTime, readTime, wireTime, withMidnight } from '../read-arguments.ts'
 import { singleLine } from './single-line.ts'
 
 export const rota = defineCommand({
@@ -102,8 +102,4 @@ async function hoursOnCall(
   const sorted = [...totals].sort(([one], [other]) => (one < other ? -1 : 1))
   const inHours = sorted.map(([, { length, ...member }]) => ({ ...member, hours: Number((length / hour).toFixed(2)) }))
   return { totals: inHours, lateStarts }
-}
-
-function withMidnight(time: string): string {
-  return /^\d{4}-\d\d-\d\d$/.test(time) ? `${time} 00:00` : time
 }

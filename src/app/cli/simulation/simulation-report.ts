@@ -4,6 +4,7 @@ import type { WireAffectedAlerts, WireNotificationCounts, WireSimulation } from 
 import { targetLabel } from '../../../model/integration-name.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { formatTable } from '../output/align-columns.ts'
+import { unroutedLines } from '../output/unrouted-lines.ts'
 
 const maxListedAlerts = 20
 
@@ -32,9 +33,9 @@ const notCompared = {
   withFile: 'Not compared: the settings of receivers, such as addresses and texts. That needs a running server.',
 }
 
-/** The summary, and then the differences from the most to the least important. */
+/** The alerts that would be lost, the summary, and then the differences from the most to the least important. */
 export function simulationReport(result: WireSimulation, localTime: (time: string) => string): string {
-  const { from, to, events, stopped, total, receivers, hours, failures, settings } = result
+  const { from, to, events, stopped, total, receivers, hours, failures, settings, unrouted } = result
   const { changed = [] } = settings ?? {}
   const summary = [
     `Replayed ${events} events from ${localTime(from)} to ${localTime(to)}.`,
@@ -48,6 +49,12 @@ export function simulationReport(result: WireSimulation, localTime: (time: strin
     ...(differs(total) ? [] : [settings ? notCompared.withServer : notCompared.withFile]),
   ]
   const sections = [
+    unrouted.count === 0
+      ? []
+      : [
+          `Alerts that would have reached no one, because no route takes them and the root route has no integrations: ${unrouted.count}`,
+          ...unroutedLines(unrouted, localTime),
+        ],
     summary,
     failures.map(
       ({ receiver, integration, count, error }) =>

@@ -29,7 +29,7 @@ export class Calendar {
   constructor(query: ReportQuery) {
     this.#query = query
     this.#zone = Location.parse(query.timeZone)
-    for (let { date } = this.hourOf(query.from); date <= this.hourOf(query.to).date; date++)
+    for (let { date } = this.hourOf(query.from); date <= this.hourOf(query.to - 1).date; date++)
       this.#days.set(date, { notifications: 0, previous: 0 })
   }
 

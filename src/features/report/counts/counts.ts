@@ -1,24 +1,28 @@
-// The figures of one row of the report: of an alert name, of a receiver, or of everything.
+// The figures of one row of the report: of an alert name, a receiver, a label's value, or everything.
 
 import type { Instant } from '../../../model/time/instant.ts'
 import type { Period } from '../report-source.ts'
-import type { WireReportCounts, WireReportedAlert } from '../schema.ts'
+import type { WireReportCounts } from '../schema.ts'
 import { thresholds } from '../thresholds.ts'
 import type { LocalHour } from './calendar.ts'
 import { Durations } from './durations.ts'
-import type { Firing, SentNotification } from './read-activity.ts'
-
-/** The hours of a week. */
-const slots = 168
+import type { Answer, PageOutcome } from './page-outcome.ts'
+import type { SentNotification } from './read-activity.ts'
 
 interface CountedNotification extends Pick<SentNotification, 'at' | 'isCall'> {
   readonly hour: LocalHour
   readonly isEscalation: boolean
+  /** Whether it belongs to the period before. */
+  readonly isPrevious: boolean
 }
 
 export class Counts {
-  readonly #period: Period
+  /** The notifications that the row's alerts have caused. */
+  caused = 0
   readonly #sums = {
+    pages: 0,
+    escalatedPages: 0,
+    answeredPages: 0,
     notifications: 0,
     night: 0,
     wakings: 0,
@@ -31,21 +35,11 @@ export class Counts {
   }
   readonly #durations = new Durations()
   readonly #timesToAnswer = new Durations()
-  readonly #strip = { firings: new Uint32Array(slots), notifications: new Uint32Array(slots) }
   #previous = 0
   #wokenAt = Number.NEGATIVE_INFINITY
 
-  constructor(period: Period) {
-    this.#period = period
-  }
-
-  get strip(): NonNullable<WireReportedAlert['strip']> {
-    return { firings: [...this.#strip.firings], notifications: [...this.#strip.notifications] }
-  }
-
-  /** Counts a notification of the period, or of the one before. */
-  addNotification({ at, hour, isEscalation, isCall }: CountedNotification): void {
-    if (at < this.#period.from) {
+  addNotification({ at, hour, isEscalation, isCall, isPrevious }: CountedNotification): void {
+    if (isPrevious) {
       this.#previous++
       return
     }
@@ -57,21 +51,29 @@ export class Counts {
     }
     if (hour.isWeekend) this.#sums.weekend++
     if (isEscalation) this.#sums.escalations++
-    this.#mark(this.#strip.notifications, { from: at, to: at })
   }
 
-  /** @param silencedAt the start of its first silence */
-  addFiring(firing: Readonly<Firing>, silencedAt: Instant | undefined): void {
-    const { from, to, acknowledgedAt } = firing
+  addPage({ hasEscalated, answeredAt }: PageOutcome): void {
+    this.#sums.pages++
+    if (hasEscalated) this.#sums.escalatedPages++
+    if (answeredAt !== undefined) this.#sums.answeredPages++
+  }
+
+  addFiring({ from, to }: Period): void {
     this.#sums.firings++
     this.#durations.add(to - from)
-    this.#mark(this.#strip.firings, firing)
-    if (acknowledgedAt === undefined && silencedAt === undefined) return
-    this.#sums.answered++
+  }
+
+  /** Counts how one firing was answered, if at all. */
+  addAnswer({ acknowledgedAt, silencedAt }: Answer): void {
     if (acknowledgedAt !== undefined) this.#sums.acknowledged++
     if (silencedAt !== undefined) this.#sums.silenced++
-    const answeredAt = Math.min(acknowledgedAt ?? to, silencedAt ?? to)
-    if (answeredAt > from) this.#timesToAnswer.add(answeredAt - from)
+    if (acknowledgedAt !== undefined || silencedAt !== undefined) this.#sums.answered++
+  }
+
+  /** What was answered from the start says nothing about how quick people are, so it is left out. */
+  addTimeToAnswer(since: Instant, answeredAt: Instant | undefined): void {
+    if (answeredAt !== undefined && answeredAt > since) this.#timesToAnswer.add(answeredAt - since)
   }
 
   toWire(hasPrevious: boolean): WireReportCounts {
@@ -82,13 +84,11 @@ export class Counts {
       ...(this.#timesToAnswer.size > 0 && { medianTimeToAnswer: this.#timesToAnswer.quantile(0.5) }),
     }
   }
+}
 
-  #mark(strip: Uint32Array, { from, to }: Period): void {
-    for (let slot = this.#slotOf(from); slot <= this.#slotOf(to); slot++) strip[slot] = (strip[slot] ?? 0) + 1
-  }
+type RankedRow = WireReportCounts & { readonly caused: number }
 
-  #slotOf(at: Instant): number {
-    const { from, to } = this.#period
-    return Math.max(0, Math.min(slots - 1, Math.floor(((at - from) / (to - from)) * slots)))
-  }
+/** Compares rows of alerts for sorting. */
+export function noisiestFirst(a: RankedRow, b: RankedRow): number {
+  return b.caused - a.caused || b.notifications - a.notifications || b.firings - a.firings
 }

@@ -1,9 +1,10 @@
 // The silences of the history and of the server, each with the time in which it was active.
 
+import type { LabelSet } from '../../../model/labels/label-set.ts'
 import { type Matcher, matchAll } from '../../../model/matchers/matcher.ts'
 import { MatcherIndex } from '../../../model/matchers/matcher-index.ts'
 import { parseMatcher } from '../../../model/matchers/matcher-parser.ts'
-import type { Duration } from '../../../model/time/instant.ts'
+import type { Duration, Instant } from '../../../model/time/instant.ts'
 import type { WireHistoryDetails } from '../../history/schema.ts'
 import type { Period } from '../report-source.ts'
 import type { Firing } from './read-activity.ts'
@@ -41,15 +42,25 @@ export class PastSilences {
 
   /** Marks the silences of a firing as used, and returns their times in order. */
   markMatching(firing: Readonly<Firing>): readonly SilencedPeriod[] {
-    const found = [...this.#index.candidates(firing.labels)].filter(
-      (each) => isActiveIn(each, firing) && matchAll(each.matchers, firing.labels),
-    )
+    const found = this.#matching(firing.labels, firing)
     for (const silence of found) silence.hasMatched = true
-    return found.sort((a, b) => a.from - b.from)
+    return found
+  }
+
+  /** Returns the start of the first silence that has applied to an alert in a period. */
+  firstStart(labels: LabelSet, period: Period): Instant | undefined {
+    return this.#matching(labels, period)[0]?.from
   }
 
   unusedIn(period: Period): readonly Pick<PastSilence, 'id' | 'matchers'>[] {
     return [...this.#byId.values()].filter((each) => !each.hasMatched && isActiveIn(each, period))
+  }
+
+  #matching(labels: LabelSet, period: Period): readonly PastSilence[] {
+    return this.#index
+      .candidates(labels)
+      .filter((each) => isActiveIn(each, period) && matchAll(each.matchers, labels))
+      .sort((a, b) => a.from - b.from)
   }
 }
 

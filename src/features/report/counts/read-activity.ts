@@ -1,15 +1,17 @@
-// Turns the entries of the history into firings and notifications. It retains only the alerts that fire, or have just
-// ended.
+// Turns the entries of the history into firings, notifications and pages. It retains only the alerts that fire, or have
+// just ended.
 
 import { matchRoutes, walkRoutes } from '../../../alerting/routing/route.ts'
+import { type DeliveryPath, pathOfKey } from '../../../model/delivery-path.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
 import { isEarlyAcknowledgement } from '../../history/early-acknowledgement.ts'
 import type { HistoryKind } from '../../history/history-entry.ts'
 import type { WireHistoryDetails } from '../../history/schema.ts'
 import type { ReceiverFilter } from '../receiver-filter.ts'
-import type { Period, ReportSource } from '../report-source.ts'
+import { isAfterPeriod, type Period, type ReportQuery, type ReportSource } from '../report-source.ts'
 import { thresholds } from '../thresholds.ts'
+import { type Message, type Page, Pages } from './pages.ts'
 import { type ScannedEntry, scanEntries } from './scan-entries.ts'
 
 /** An episode, and what happened during it. If it goes on, `to` is the end of the report. */
@@ -25,6 +27,11 @@ export interface Firing {
    * returns at 10:03. The flush at 10:05 finds nothing new, so this firing needs no notification.
    */
   readonly isAlreadyKnown: boolean
+  /**
+   * What the routes of its time did, if a flush has held it back or discarded it. `lost` means that it stayed with a
+   * root route without integrations.
+   */
+  routing?: 'taken' | 'lost'
   readonly targets: Target[]
 }
 
@@ -39,6 +46,7 @@ export interface SentNotification {
   readonly receiver: string
   readonly integration: string
   readonly groupKey: string
+  readonly path: DeliveryPath
   /** Whether it belongs to the receiver that the report is about. */
   readonly isSelected: boolean
   readonly alerts: readonly LabelSet[]
@@ -56,8 +64,10 @@ export interface ActivityListener {
   setSilence(silence: WireHistoryDetails): void
   /** Called for each firing that reaches into the period, in the order of their ends. */
   addFiring(firing: Readonly<Firing>): void
-  /** Also called for notifications before the period. */
+  /** Also called for notifications outside the period. */
   addNotification(notification: SentNotification): void
+  /** Called for each page of the period, once nothing more can happen to it. */
+  addPage(page: Page): void
 }
 
 const kinds: readonly HistoryKind[] = [
@@ -65,6 +75,7 @@ const kinds: readonly HistoryKind[] = [
   'alert resolved',
   'alert expired',
   'alert acknowledged',
+  'acknowledgement ended',
   'notification sent',
   'notification held',
   'end not sent',
@@ -74,19 +85,30 @@ const kinds: readonly HistoryKind[] = [
   'silence expired',
 ]
 
+/** An alert that has just ended. */
+interface End {
+  readonly at: Instant
+  readonly firing: Firing
+  /** True while a receiver has the alert as firing, and no flush has dealt with its end. */
+  isUnnoticed: boolean
+}
+
 /**
- * Reads from `historyStart`, because an alert of the period may have begun, and been acknowledged, at any time before.
+ * Reads the whole history. An alert of the period may have begun, and been acknowledged, at any time before, and its
+ * page may have been answered at any time after.
  */
 export async function readActivity(
   { config, history, historyStart, current }: ReportSource,
-  { from, to, selects }: Period & { readonly selects: ReceiverFilter },
+  query: ReportQuery & { readonly selects: ReceiverFilter },
   listener: ActivityListener,
 ): Promise<void> {
+  const { from, to, now, selects } = query
+  const isInPeriod = (at: Instant): boolean => at >= from && !isAfterPeriod(query, at)
   const open = new Map<string, Firing>()
-  /** `isUnnoticed` is true while a receiver has the alert as firing, and no flush has dealt with its end. */
-  const ends = new Map<string, { readonly at: Instant; isUnnoticed: boolean }>()
-  /** When alerts were acknowledged that did not fire. */
-  const acknowledged = new Map<string, Instant>()
+  const ends = new Map<string, End>()
+  /** The acknowledgements of alerts that did not fire. */
+  const acknowledged = new Map<string, Period>()
+  const pages = new Pages(config.route, (page) => isInPeriod(page.at) && listener.addPage(page))
   const endRetention = walkRoutes(config.route).reduce(
     (max, each) => Math.max(max, each.groupInterval),
     thresholds.flapGap,
@@ -98,21 +120,46 @@ export async function readActivity(
     if (open.has(fingerprint)) return
     const previous = ends.get(fingerprint)
     const gap = at - (previous?.at ?? Number.NEGATIVE_INFINITY)
-    const isAlreadyKnown =
-      previous?.isUnnoticed === true && matchRoutes(config.route, labels).some((route) => gap <= route.groupInterval)
-    const acknowledgedAt = isEarlyAcknowledgement(acknowledged.get(fingerprint), at) ? at : undefined
+    const isBrief =
+      previous !== undefined && matchRoutes(config.route, labels).some((route) => gap <= route.groupInterval)
+    if (isBrief) pages.returned(labels)
+    else if (previous) pages.forget(labels, previous.at)
+    ends.delete(fingerprint)
+    const isAlreadyKnown = isBrief && previous.isUnnoticed
+    open.set(fingerprint, { labels, from: at, to, gap, acknowledgedAt: undefined, isAlreadyKnown, targets: [] })
+    const early = acknowledged.get(fingerprint)
+    if (early && isEarlyAcknowledgement(early.from, at)) acknowledge(labels, { ...early, from: at })
     acknowledged.delete(fingerprint)
-    open.set(fingerprint, { labels, from: at, to, gap, acknowledgedAt, isAlreadyKnown, targets: [] })
   }
 
-  function end(firing: Firing, at: Instant): void {
-    open.delete(firing.labels.fingerprint)
-    ends.set(firing.labels.fingerprint, { at, isUnnoticed: firing.isAlreadyKnown || firing.targets.length > 0 })
-    firing.to = at
-    if (at >= from) listener.addFiring(firing)
+  function acknowledge(labels: LabelSet, period: Period): void {
+    const firing = open.get(labels.fingerprint)
+    if (firing === undefined) {
+      acknowledged.set(labels.fingerprint, period)
+      return
+    }
+    firing.acknowledgedAt ??= period.from
+    pages.acknowledged(labels, period)
+  }
+
+  function end({ fingerprint }: LabelSet, at: Instant): void {
+    const firing = open.get(fingerprint)
+    if (firing === undefined) return
+    open.delete(fingerprint)
+    ends.set(fingerprint, { at, firing, isUnnoticed: firing.isAlreadyKnown || firing.targets.length > 0 })
+    firing.to = Math.min(at, to)
+    if (at >= from && !isAfterPeriod(query, firing.from)) listener.addFiring(firing)
     if (at - evictedAt < endRetention) return
-    for (const [fingerprint, ended] of ends) if (ended.at < evictedAt) ends.delete(fingerprint)
+    evictEndsBefore(evictedAt)
     evictedAt = at
+  }
+
+  function evictEndsBefore(time: Instant): void {
+    for (const [fingerprint, { at, firing }] of ends) {
+      if (at >= time) continue
+      ends.delete(fingerprint)
+      pages.forget(firing.labels, at)
+    }
   }
 
   function noticeEnd({ fingerprint }: LabelSet): void {
@@ -120,17 +167,36 @@ export async function readActivity(
     if (ended) ended.isUnnoticed = false
   }
 
+  /**
+   * Returns the firing of each alert that a message lists as firing. That is not always the state at its time: a retry
+   * at 10:03 still has `DiskFull` as firing, although it has resolved at 10:02.
+   */
+  function firingsOf({ ended }: ScannedEntry): (labels: LabelSet) => Firing | undefined {
+    const resolved = new Set(ended)
+    return ({ fingerprint }) =>
+      resolved.has(fingerprint) ? undefined : (open.get(fingerprint) ?? (ended && ends.get(fingerprint)?.firing))
+  }
+
+  function tellEnd(message: Message, labels: LabelSet): void {
+    noticeEnd(labels)
+    pages.endedFor(message, labels)
+    if (open.has(labels.fingerprint)) pages.returned(labels)
+  }
+
   function notify(entry: ScannedEntry): void {
     const { at, alerts, receiver, integration, groupKey } = entry
     const isSelected = selects(entry)
+    const message = { at, receiver, path: pathOfKey(groupKey), isSelected }
+    const firingOf = firingsOf(entry)
+    const firing: LabelSet[] = []
     const added: LabelSet[] = []
     const ended: LabelSet[] = []
     const targets: Target[] = []
     for (const labels of alerts) {
-      const known = open.get(labels.fingerprint)?.targets
+      const known = firingOf(labels)?.targets
       if (known === undefined) {
         ended.push(labels)
-        noticeEnd(labels)
+        tellEnd(message, labels)
         continue
       }
       let target = known.find(
@@ -141,27 +207,50 @@ export async function readActivity(
         known.push(target)
         added.push(labels)
       }
+      firing.push(labels)
       targets.push(target)
     }
+    pages.sent(message, firing)
     // The entry has a reason only if this instance of the cluster has sent the notification.
     const isRepeat = added.length + ended.length === 0
-    for (const target of at >= from ? targets : []) {
+    for (const target of isInPeriod(at) ? targets : []) {
       target.sent++
       if (isRepeat) target.repeats++
     }
-    const causes = isRepeat ? alerts : [...added, ...ended]
     listener.addNotification({
       at,
       receiver,
+      path: message.path,
+      isSelected,
       integration,
       groupKey,
-      isSelected,
       alerts,
       added,
-      causes,
+      causes: isRepeat ? alerts : [...added, ...ended],
       isFiring: targets.length > 0,
       isCall: isRepeat || added.length > 0,
     })
+  }
+
+  /** Handles a flush that has sent nothing to a receiver. */
+  function withhold(entry: ScannedEntry): void {
+    const { at, kind, alerts, receiver, groupKey, details } = entry
+    const message = { at, receiver, path: pathOfKey(groupKey) }
+    const firingOf = firingsOf(entry)
+    const isOfRoot = groupKey.startsWith(`${config.route.key}:`)
+    // Of these entries, only that of a receiver without integrations has its details.
+    const isDiscarded = details !== ''
+    if (kind === 'notification held') selects({ ...entry, isHeld: true })
+    for (const labels of alerts) {
+      const firing = firingOf(labels)
+      if (firing && !isOfRoot) firing.routing ??= 'taken'
+      else if (firing && isDiscarded) firing.routing = 'lost'
+      if (isDiscarded) continue
+      noticeEnd(labels)
+      if (kind === 'end not sent') tellEnd(message, labels)
+      else if (kind === 'alerts suppressed') pages.suppressed(message, labels)
+      else if (firing) pages.held(message, labels)
+    }
   }
 
   for (const item of current) {
@@ -170,19 +259,38 @@ export async function readActivity(
     const at = Date.parse(startsAt)
     if (at < historyStart) for (const { labels } of alerts) begin(LabelSet.fromRecord(labels), at)
   }
-  await scanEntries(history, { kinds, after: { at: historyStart, id: 0 }, to }, (entry) => {
+  await scanEntries(history, { kinds, after: { at: historyStart, id: 0 }, to: now }, (entry) => {
     const { at, kind, alerts, details } = entry
-    if (details !== '') return listener.setSilence(JSON.parse(details))
-    if (kind === 'notification sent') return notify(entry)
-    if (kind === 'notification held') selects({ ...entry, isHeld: true })
-    for (const labels of alerts) {
-      const firing = open.get(labels.fingerprint)
-      if (kind === 'alert firing') begin(labels, at)
-      else if (kind === 'alert acknowledged' && firing) firing.acknowledgedAt ??= at
-      else if (kind === 'alert acknowledged') acknowledged.set(labels.fingerprint, at)
-      else if (kind !== 'alert resolved' && kind !== 'alert expired') noticeEnd(labels)
-      else if (firing) end(firing, at)
+    switch (kind) {
+      case 'alert firing':
+        for (const labels of alerts) begin(labels, at)
+        break
+      case 'alert resolved':
+      case 'alert expired':
+        for (const labels of alerts) end(labels, at)
+        break
+      case 'alert acknowledged': {
+        const { endsAt }: WireHistoryDetails = JSON.parse(details || '{}')
+        const period = { from: at, to: endsAt === undefined ? Number.POSITIVE_INFINITY : Date.parse(endsAt) }
+        for (const labels of alerts) acknowledge(labels, period)
+        break
+      }
+      case 'acknowledgement ended':
+        for (const labels of alerts) pages.acknowledgementEnded(labels)
+        break
+      case 'notification sent':
+        return notify(entry)
+      case 'notification held':
+      case 'end not sent':
+      case 'alerts suppressed':
+        return withhold(entry)
+      default:
+        listener.setSilence(JSON.parse(details || '{}'))
     }
   })
-  for (const firing of open.values()) listener.addFiring(firing)
+  evictEndsBefore(Number.POSITIVE_INFINITY)
+  for (const firing of open.values()) {
+    if (!isAfterPeriod(query, firing.from)) listener.addFiring(firing)
+    pages.forget(firing.labels, now)
+  }
 }

@@ -10,7 +10,7 @@ const maxCached = 50_000
 /** The main thread of the server copies the texts, so more would delay it. */
 const idsPerCall = 2000
 
-/** What an entry does not have is ''. */
+/** A text that an entry does not have is ''. */
 export interface ScannedEntry {
   readonly at: Instant
   readonly kind: HistoryKind | undefined
@@ -18,6 +18,8 @@ export interface ScannedEntry {
   readonly groupKey: string
   readonly receiver: string
   readonly integration: string
+  /** Of a notification: the fingerprints of its resolved alerts. Undefined if the entry does not say. */
+  readonly ended: readonly string[] | undefined
   /** See `ScannedColumns.details`. */
   readonly details: string
 }
@@ -45,7 +47,7 @@ export async function scanEntries(
     }
   }
 
-  for await (const { at, kind, alerts, group, receiver, integration, details } of scanPages(history, query)) {
+  for await (const { at, kind, alerts, group, receiver, integration, ended, details } of scanPages(history, query)) {
     await fill(labels, { column: 'alerts', ids: alerts.flat() }, (text) =>
       LabelSet.fromRecord(JSON.parse(text || '{}')),
     )
@@ -58,6 +60,7 @@ export async function scanEntries(
         groupKey: groupKeys.get(group[index] ?? 0) ?? '',
         receiver: receiver[index] ?? '',
         integration: integration[index] ?? '',
+        ended: ended[index] ?? undefined,
         details: details[index] ?? '',
       })
     }

@@ -1,22 +1,25 @@
-// Hands each firing and notification to the rows of the report that it belongs to.
+// Hands each firing, notification and page to the rows of the report that it belongs to.
 
 import type { Config } from '../../../alerting/config/config.ts'
 import { matchRoutes } from '../../../alerting/routing/route.ts'
 import { originOf } from '../../../model/config-origin.ts'
-import { pathOfKey } from '../../../model/delivery-path.ts'
-import { isHeartbeatName } from '../../../model/heartbeat-name.ts'
-import type { LabelSet } from '../../../model/labels/label-set.ts'
+import { alertNameLabel, type LabelSet } from '../../../model/labels/label-set.ts'
 import { formatMatchers, matchAll } from '../../../model/matchers/matcher.ts'
 import { membersOf } from '../../../model/rota.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { WireHistoryDetails } from '../../history/schema.ts'
-import type { Period, ReportQuery } from '../report-source.ts'
+import { isHeartbeat, UnroutedAlerts } from '../../simulation/unrouted-alerts.ts'
+import { isAfterPeriod, type Period, type ReportQuery } from '../report-source.ts'
 import type { WireReport } from '../schema.ts'
 import { Calendar } from './calendar.ts'
 import { Counts } from './counts.ts'
-import { PastSilences } from './past-silences.ts'
+import { LabelRows } from './label-rows.ts'
+import { type AlertOutcome, firstAnswer, outcomeOfAlert, outcomeOfPage } from './page-outcome.ts'
+import type { Page } from './pages.ts'
+import { PastSilences, timeSilenced } from './past-silences.ts'
 import { Reach } from './reach.ts'
 import type { ActivityListener, Firing, SentNotification } from './read-activity.ts'
+import { Strip } from './strip.ts'
 import { Symptoms } from './symptoms.ts'
 
 interface TallyOptions extends ReportQuery {
@@ -26,9 +29,9 @@ interface TallyOptions extends ReportQuery {
 
 interface AlertRow {
   readonly counts: Counts
+  readonly strip: Strip
   readonly symptoms: Symptoms
   readonly receivers: Set<string>
-  caused: number
 }
 
 interface Accepted {
@@ -37,23 +40,30 @@ interface Accepted {
 }
 
 export class Tally implements ActivityListener {
-  readonly total: Counts
+  readonly total = new Counts()
   readonly alerts = new Map<string, AlertRow>()
   readonly receivers = new Map<string, Counts>()
   /** The notifications of each heartbeat, by its alert name. */
   readonly heartbeats = new Map<string, number>()
+  readonly byLabel: LabelRows | undefined
+  /** Of the alerts that have fired. */
+  readonly labelNames = new Set<string>()
+  readonly unrouted: UnroutedAlerts
   readonly calendar: Calendar
   readonly reach: Reach
   readonly #options: TallyOptions
   readonly #silences = new PastSilences()
   /** The notifications by receiver and integration, whatever their alerts. */
   readonly #accepted = new Map<string, Map<string, Accepted>>()
-  /** By fingerprint, the firings of which no integration was notified. */
-  readonly #unreached = new Map<string, Period[]>()
+  /** The receivers that got a notification in the period. */
+  readonly #notified = new Set<string>()
+  /** By fingerprint, the firings that ended before any integration was notified. A retry may still add a target. */
+  readonly #unreached = new Map<string, Pick<Firing, 'from' | 'to' | 'targets'>[]>()
 
   constructor(options: TallyOptions) {
     this.#options = options
-    this.total = new Counts(options)
+    this.byLabel = options.by === undefined ? undefined : new LabelRows(options.by)
+    this.unrouted = new UnroutedAlerts(options.config)
     this.calendar = new Calendar(options)
     this.reach = new Reach(options.config)
   }
@@ -63,16 +73,13 @@ export class Tally implements ActivityListener {
   }
 
   addFiring(firing: Readonly<Firing>): void {
-    const { config, matchers, receiver } = this.#options
-    const { labels } = firing
+    const { config, receiver } = this.#options
+    const { labels, from, to, acknowledgedAt } = firing
     const silences = this.#silences.markMatching(firing)
     this.reach.add(labels)
-    if (!matchAll(matchers, labels) || this.#isHeartbeat(labels)) return
-    if (firing.targets.length === 0 && !firing.isAlreadyKnown) {
-      const periods = this.#unreached.get(labels.fingerprint) ?? []
-      periods.push({ from: firing.from, to: firing.to })
-      this.#unreached.set(labels.fingerprint, periods)
-    }
+    if (!this.#isCounted(labels)) return
+    for (const name of labels.names) this.labelNames.add(name)
+    if (firing.targets.length === 0 && !firing.isAlreadyKnown) this.#addUnreached(firing, silences)
     const targets = firing.targets.filter((target) => target.sent > 0 && target.isSelected)
     if (
       receiver !== undefined &&
@@ -80,45 +87,74 @@ export class Tally implements ActivityListener {
       !matchRoutes(config.route, labels).some((route) => route.receiver === receiver)
     )
       return
-    const { counts, symptoms } = this.#alert(labels.get('alertname'))
+    const { symptoms, strip } = this.#alert(labels)
     symptoms.addFiring({ ...firing, targets }, silences)
-    for (const row of new Set([this.total, counts, ...targets.map((target) => this.#receiver(target.receiver))]))
-      row.addFiring(firing, silences[0]?.from)
+    strip.mark('firings', firing)
+    const answer = { acknowledgedAt, silencedAt: silences[0]?.from }
+    for (const row of [this.total, ...this.#rowsOf(labels)]) {
+      row.addFiring({ from, to })
+      row.addAnswer(answer)
+      row.addTimeToAnswer(from, firstAnswer([answer]))
+    }
+    // A receiver's answers are counted with its pages.
+    for (const name of new Set(targets.map((target) => target.receiver))) this.#receiver(name).addFiring(firing)
   }
 
   addNotification(notification: SentNotification): void {
     const { from, to, matchers } = this.#options
-    const { at, receiver, integration, groupKey, isSelected, added, causes, isFiring, isCall } = notification
-    if (at >= from) {
+    const { at, receiver, integration, path, isSelected, added, causes, isFiring, isCall } = notification
+    const isPrevious = at < from
+    const isLater = isAfterPeriod(this.#options, at)
+    if (!isPrevious) {
       const counts = this.#accepted.get(receiver) ?? new Map<string, Accepted>()
-      const count = this.acceptedBy(receiver, integration).count + Number(isSelected)
+      const count = this.acceptedBy(receiver, integration).count + Number(isSelected && !isLater)
       this.#accepted.set(receiver, counts.set(integration, { count, lastAt: at }))
+      if (!isLater) this.#notified.add(receiver)
     }
-    const { kind, step } = pathOfKey(groupKey)
     // A notice, such as the reminder of a shift, is no alert that could be noise.
-    if (at < from - (to - from) || kind === 'notice' || !isSelected) return
+    if (at < from - (to - from) || isLater || path.kind === 'notice' || !isSelected) return
     const { heartbeats = [], alerts = [] } = Object.groupBy(
       notification.alerts.filter((labels) => matchAll(matchers, labels)),
       (labels) => (this.#isHeartbeat(labels) ? 'heartbeats' : 'alerts'),
     )
-    for (const name of at >= from ? namesOf(heartbeats) : [])
+    for (const name of new Set(isPrevious ? [] : heartbeats.map((labels) => labels.get(alertNameLabel))))
       this.heartbeats.set(name, (this.heartbeats.get(name) ?? 0) + 1)
     if (alerts.length === 0 && matchers.length + heartbeats.length > 0) return
-    const counted = { at, isCall, hour: this.calendar.hourOf(at), isEscalation: isFiring && step !== undefined }
+    const isEscalation = isFiring && path.step !== undefined
+    const counted = { at, isCall, isPrevious, isEscalation, hour: this.calendar.hourOf(at) }
     this.calendar.add(at)
-    this.total.addNotification(counted)
-    this.#receiver(receiver).addNotification(counted)
-    for (const name of namesOf(alerts)) {
-      const { counts, receivers } = this.#alert(name)
-      counts.addNotification(counted)
-      if (at >= from) receivers.add(receiver)
+    for (const row of [this.total, this.#receiver(receiver), ...this.#rowsOfAll(alerts)]) row.addNotification(counted)
+    if (isPrevious) return
+    for (const { receivers, strip } of new Set(alerts.map((labels) => this.#alert(labels)))) {
+      receivers.add(receiver)
+      strip.mark('notifications', { from: at, to: at })
     }
-    if (at < from) return
-    for (const labels of alerts) this.#alert(labels.get('alertname')).symptoms.addNotification(labels)
-    const isCounted = (labels: LabelSet): boolean => matchAll(matchers, labels) && !this.#isHeartbeat(labels)
-    for (const name of namesOf(causes.filter(isCounted))) this.#alert(name).caused++
-    for (const labels of kind === 'group' ? added.filter(isCounted) : [])
-      this.#alert(labels.get('alertname')).symptoms.addFirstNotification(notification, labels)
+    for (const labels of alerts) this.#alert(labels).symptoms.addNotification(labels)
+    for (const row of this.#rowsOfAll(causes.filter((labels) => this.#isCounted(labels)))) row.caused++
+    for (const labels of path.kind === 'group' ? added : [])
+      if (this.#isCounted(labels)) this.#alert(labels).symptoms.addFirstNotification(notification, labels)
+  }
+
+  addPage({ at, receiver, isSelected, alerts }: Page): void {
+    if (!isSelected) return
+    const all: AlertOutcome[] = []
+    const byRow = new Map<Counts, AlertOutcome[]>()
+    for (const alert of alerts) {
+      const { labels, endedAt = at } = alert
+      if (!this.#isCounted(labels)) continue
+      const silencedAt = this.#silences.firstStart(labels, { from: at, to: endedAt })
+      const outcome = outcomeOfAlert(alert, { pagedAt: at, silencedAt })
+      all.push(outcome)
+      for (const row of this.#rowsOf(labels)) if (!byRow.get(row)?.push(outcome)) byRow.set(row, [outcome])
+    }
+    if (all.length === 0) return
+    for (const [row, outcomes] of byRow) row.addPage(outcomeOfPage(outcomes))
+    const outcome = outcomeOfPage(all)
+    const own = this.#receiver(receiver)
+    this.total.addPage(outcome)
+    own.addPage(outcome)
+    own.addTimeToAnswer(at, outcome.answeredAt)
+    for (const answer of all) own.addAnswer(answer)
   }
 
   /** Returns how many selected notifications an integration accepted in the period, and when it last accepted any. */
@@ -128,12 +164,16 @@ export class Tally implements ActivityListener {
 
   /** Whether an alert fired at a time, and no integration was ever notified of that firing. */
   isUnreached(fingerprint: string, at: Instant): boolean {
-    return this.#unreached.get(fingerprint)?.some(({ from, to }) => from <= at && at <= to) ?? false
+    return (
+      this.#unreached
+        .get(fingerprint)
+        ?.some(({ from, to, targets }) => from <= at && at <= to && targets.length === 0) ?? false
+    )
   }
 
   /** Returns what no alert has reached or matched. */
   unused(): WireReport['unused'] {
-    const reached = new Set([...this.#accepted.keys(), ...this.reach.routes.values().map(({ receiver }) => receiver)])
+    const reached = new Set([...this.#notified, ...this.reach.routes.values().map(({ receiver }) => receiver)])
     // The members of a rota stand for each other, so they count together.
     for (const [name, rota] of this.#options.config.rotas) {
       const all = [name, ...membersOf(rota)]
@@ -150,30 +190,53 @@ export class Tally implements ActivityListener {
     }
   }
 
-  #isHeartbeat(labels: LabelSet): boolean {
-    const { heartbeats } = this.#options.config
-    return isHeartbeatName(labels.get('alertname')) || heartbeats.some(({ matchers }) => matchAll(matchers, labels))
+  #addUnreached(firing: Readonly<Firing>, silences: readonly Period[]): void {
+    const { config, receiver = config.route.receiver } = this.#options
+    const { labels, from, to, targets, routing } = firing
+    const known = this.#unreached.get(labels.fingerprint)
+    if (!known?.push({ from, to, targets })) this.#unreached.set(labels.fingerprint, [{ from, to, targets }])
+    if (receiver !== config.route.receiver) return
+    // Where the history does not say what the routes did, today's routes decide.
+    const isSilenced = to > from && timeSilenced(firing, silences) === to - from
+    const isLost = routing ? routing === 'lost' : !isSilenced && this.unrouted.hasNoRoute(labels)
+    if (isLost) this.unrouted.add(labels, from)
   }
 
-  #alert(name: string): AlertRow {
+  #isCounted(labels: LabelSet): boolean {
+    return matchAll(this.#options.matchers, labels) && !this.#isHeartbeat(labels)
+  }
+
+  #isHeartbeat(labels: LabelSet): boolean {
+    return isHeartbeat(this.#options.config, labels)
+  }
+
+  /** Returns the rows in which an alert counts, apart from the total and the receivers. */
+  #rowsOf(labels: LabelSet): readonly Counts[] {
+    return [this.#alert(labels).counts, ...(this.byLabel?.rowsOf(labels) ?? [])]
+  }
+
+  #rowsOfAll(alerts: readonly LabelSet[]): ReadonlySet<Counts> {
+    return new Set(alerts.flatMap((labels) => this.#rowsOf(labels)))
+  }
+
+  #alert(labels: LabelSet): AlertRow {
     const { from, to, historyStart } = this.#options
-    const row = this.alerts.get(name) ?? {
-      counts: new Counts(this.#options),
+    const name = labels.get(alertNameLabel)
+    const known = this.alerts.get(name)
+    if (known !== undefined) return known
+    const row = {
+      counts: new Counts(),
+      strip: new Strip(this.#options),
       symptoms: new Symptoms({ from: Math.max(from, historyStart), to }),
       receivers: new Set<string>(),
-      caused: 0,
     }
     this.alerts.set(name, row)
     return row
   }
 
   #receiver(name: string): Counts {
-    const row = this.receivers.get(name) ?? new Counts(this.#options)
+    const row = this.receivers.get(name) ?? new Counts()
     this.receivers.set(name, row)
     return row
   }
-}
-
-function namesOf(alerts: readonly LabelSet[]): ReadonlySet<string> {
-  return new Set(alerts.map((labels) => labels.get('alertname')))
 }

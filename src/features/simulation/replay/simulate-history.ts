@@ -7,6 +7,7 @@ import { isoTime } from '../../../api/tocsin/iso-time.ts'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
 import { caveatNames, type WireComposeFailure, type WireSimulation, type WireSimulationProgress } from '../schema.ts'
+import { UnroutedAlerts } from '../unrouted-alerts.ts'
 import { compareWithHistory, tolerance } from './compare-with-history.ts'
 import type { HistorySource } from './history-source.ts'
 import { inputKinds, type ReplayEntry, readEntries } from './read-entries.ts'
@@ -98,6 +99,7 @@ export async function simulateHistory({
     ...(stopped && { stopped }),
     events: compared.filter(({ kind }) => inputKinds.includes(kind)).length,
     ...compareWithHistory({ sent, simulated }, { from, to }),
+    unrouted: findUnrouted(config, sent.filter(isInRange)),
     escalations: countEscalations(config, edited.escalations.filter(isInRange)),
     failures,
     caveats: running ? [] : caveatNames.filter((name) => causes[name]),
@@ -121,6 +123,14 @@ function againstBaseline(
     stopped: onlyRunningFloods ? 'running floods' : (edited.stopped ?? running.stopped),
     end,
   }
+}
+
+/** Returns the alerts of some notifications that no route of the configuration would take. */
+function findUnrouted(config: Config, sent: Recording['sent']): WireSimulation['unrouted'] {
+  const unrouted = new UnroutedAlerts(config)
+  for (const { labels, at } of new Set(sent.flatMap(({ firing }) => firing)))
+    if (unrouted.hasNoRoute(labels)) unrouted.add(labels, at)
+  return unrouted.toWire()
 }
 
 /** A step that would never have been reached is listed too. */

@@ -78,7 +78,7 @@ function Failure({ error }: { readonly error: Error }) {
         <h2>{t`The history is off`}</h2>
         <p>
           <Trans>
-            To record what happens, start the server with <code className="mono">--history.retention=30d</code>.
+            To record what happens, start the server with <code className="mono">--history.retention=40d</code>.
           </Trans>
         </p>
       </section>

@@ -26,6 +26,7 @@ interface AdviceListProps {
 
 export function AdviceList(props: AdviceListProps) {
   const alerts = props.report.alerts.filter(({ findings }) => findings.length > 0)
+  if (alerts.length === 0 && props.report.unrouted.count > 0) return null
   return (
     <section>
       <h2 className={classes.heading}>{t`What to change first`}</h2>

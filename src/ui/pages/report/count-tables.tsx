@@ -1,53 +1,80 @@
-// The figures of the report, by alert name and by receiver.
+// The figures of the report: by alert name or by the values of a label, and by receiver.
 
 import { t } from '@lingui/core/macro'
 import { useSearch } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import type { WireReport, WireReportCounts } from '../../../features/report/schema.ts'
+import type { WireLabelRows, WireReport, WireReportCounts } from '../../../features/report/schema.ts'
 import { CardTable } from '../../components/card/card-table.tsx'
 import { TitledCard } from '../../components/card/titled-card.tsx'
 import { formatAge } from '../../components/time/format-time.ts'
 import type { SearchParams } from '../../url-search.ts'
-import { HistoryLink } from './history-link.tsx'
+import { HistoryLink, type LinkedView } from './history-link.tsx'
 import { Strip, StripAxis } from './report-charts.tsx'
 import classes from './report-page.module.css'
 
 const maxAlerts = 50
+const maxValues = 100
+
+const age = (duration: number | undefined): string => (duration === undefined ? '–' : formatAge(duration))
 
 export function CountTables({ report }: { readonly report: WireReport }) {
-  const more = report.alertCount - maxAlerts
-  const chosen = (useSearch({ strict: false }) as SearchParams).receiver?.at(-1) // parseUrlSearch returns SearchParams
-  // In a rota's report, a member's row has only what came through that rota.
-  const viewOf = (receiver: string) => (chosen && chosen !== receiver ? { search: receiver } : { receiver })
   if (report.alertCount === 0) return null
   return (
     <>
-      <Table
-        title={t`By alert`}
-        note={more > 0 && t`And ${more} more: use the filter, or the export.`}
-        axis={<StripAxis report={report} />}
-      >
-        {report.alerts.slice(0, maxAlerts).map((alert) => (
-          <Row
-            key={alert.alertname}
-            report={report}
-            name={alert.alertname || '–'}
-            counts={alert}
-            caused={alert.caused}
-            view={{ alertname: alert.alertname }}
-          >
+      {report.by ? <LabelTables report={report} by={report.by} /> : <AlertTable report={report} />}
+      <ReceiverTable report={report} />
+    </>
+  )
+}
+
+function AlertTable({ report }: { readonly report: WireReport }) {
+  return (
+    <Table title={t`By alert`} more={report.alertCount - maxAlerts} axis={<StripAxis report={report} />}>
+      {report.alerts.slice(0, maxAlerts).map((alert) => (
+        <AlertsRow
+          key={alert.alertname}
+          report={report}
+          name={alert.alertname || '–'}
+          counts={alert}
+          view={{ labels: { alertname: alert.alertname } }}
+        >
+          <td className={classes.stripCell}>
             <Strip report={report} alert={alert} />
-          </Row>
+          </td>
+        </AlertsRow>
+      ))}
+    </Table>
+  )
+}
+
+function LabelTables({ report, by }: { readonly report: WireReport; readonly by: WireLabelRows }) {
+  const { label } = by
+  const shown = (value: string): ReactNode => value || <span className="quiet">{t`no ${label}`}</span>
+  return (
+    <>
+      <Table title={t`By ${label}`} more={by.valueCount - maxValues}>
+        {by.values.slice(0, maxValues).map((row) => (
+          <AlertsRow
+            key={row.value}
+            report={report}
+            name={shown(row.value)}
+            counts={row}
+            view={{ labels: { [label]: row.value } }}
+          />
         ))}
       </Table>
-      <Table title={t`By receiver`}>
-        {report.receivers.map((counts) => (
-          <Row
-            key={counts.receiver}
+      <Table title={t`By alert and ${label}`} more={by.alertCount - maxAlerts}>
+        {by.alerts.slice(0, maxAlerts).map(({ alertname, value, ...counts }) => (
+          <AlertsRow
+            key={JSON.stringify([alertname, value])}
             report={report}
-            name={counts.receiver}
+            name={
+              <>
+                {alertname || '–'} · {shown(value)}
+              </>
+            }
             counts={counts}
-            view={viewOf(counts.receiver)}
+            view={{ labels: { alertname, [label]: value } }}
           />
         ))}
       </Table>
@@ -55,17 +82,80 @@ export function CountTables({ report }: { readonly report: WireReport }) {
   )
 }
 
+function ReceiverTable({ report }: { readonly report: WireReport }) {
+  const chosen = (useSearch({ strict: false }) as SearchParams).receiver?.at(-1) // parseUrlSearch returns SearchParams
+  // In a rota's report, a member's row has only what came through that rota.
+  const viewOf = (receiver: string) => (chosen && chosen !== receiver ? { search: receiver } : { receiver })
+  const title = t`By receiver`
+  const columns = [t`Name`, ...countColumns(), t`Answered in time`, t`Answered after`]
+  return (
+    <TitledCard
+      title={title}
+      note={t`An answer is in time if it comes before the page escalates or the rota hands over.`}
+    >
+      <CardTable label={title} columns={columns} hasFigures>
+        {report.receivers.map((counts) => (
+          <tr key={counts.receiver}>
+            <th scope="row">{counts.receiver}</th>
+            <CountCells report={report} counts={counts} view={viewOf(counts.receiver)} />
+            <td>{counts.pages === 0 ? '–' : t`${counts.answeredPages} of ${counts.pages}`}</td>
+            <td>{age(counts.medianTimeToAnswer)}</td>
+          </tr>
+        ))}
+      </CardTable>
+    </TitledCard>
+  )
+}
+
 interface TableProps {
   readonly title: string
-  readonly note?: ReactNode
+  /** How many rows are left out. */
+  readonly more: number
   readonly axis?: ReactNode
   readonly children: ReactNode
 }
 
-function Table({ title, note, axis, children }: TableProps) {
-  const columns = [
-    t`Name`,
-    t`Caused`,
+function Table({ title, more, axis, children }: TableProps) {
+  const columns = [t`Name`, t`Caused`, ...countColumns(), t`Acknowledged`, t`Silenced`, t`Answered after`]
+  return (
+    <TitledCard title={title} note={more > 0 && t`And ${more} more: use the filter, or the export.`}>
+      <CardTable label={title} columns={columns} corner={axis} hasFigures>
+        {children}
+      </CardTable>
+    </TitledCard>
+  )
+}
+
+interface CountCellsProps {
+  readonly report: WireReport
+  readonly counts: WireReportCounts
+  readonly view: LinkedView
+}
+
+interface AlertsRowProps extends CountCellsProps {
+  readonly name: ReactNode
+  readonly counts: WireReportCounts & { readonly caused: number }
+  readonly children?: ReactNode
+}
+
+function AlertsRow({ name, children, ...cells }: AlertsRowProps) {
+  const { counts } = cells
+  return (
+    <tr>
+      <th scope="row">{name}</th>
+      <td>{counts.caused}</td>
+      <CountCells {...cells} />
+      <td>{counts.acknowledged}</td>
+      <td>{counts.silenced}</td>
+      <td>{age(counts.medianTimeToAnswer)}</td>
+      {children}
+    </tr>
+  )
+}
+
+function countColumns(): readonly string[] {
+  return [
+    t({ message: 'Pages', context: 'how often someone was paged' }),
     t`Sent`,
     t`Before`,
     t`Wake-ups`,
@@ -73,34 +163,13 @@ function Table({ title, note, axis, children }: TableProps) {
     t`Escalated`,
     t`Firings`,
     t`Median duration`,
-    t`Acknowledged`,
-    t`Silenced`,
-    t`Answered after`,
   ]
-  return (
-    <TitledCard title={title} note={note}>
-      <CardTable label={title} columns={columns} corner={axis ?? ''} hasFigures>
-        {children}
-      </CardTable>
-    </TitledCard>
-  )
 }
 
-interface RowProps {
-  readonly report: WireReport
-  readonly counts: WireReportCounts
-  readonly name: string
-  readonly view: Partial<Record<'alertname' | 'receiver' | 'search', string>>
-  readonly caused?: number
-  readonly children?: ReactNode
-}
-
-function Row({ report, name, counts, caused, view, children }: RowProps) {
-  const age = (duration: number | undefined): string => (duration === undefined ? '–' : formatAge(duration))
+function CountCells({ report, counts, view }: CountCellsProps) {
   return (
-    <tr>
-      <th scope="row">{name}</th>
-      <td>{caused ?? '–'}</td>
+    <>
+      <td>{counts.pages}</td>
       <td>
         <HistoryLink period={report} view={view}>
           {counts.notifications}
@@ -109,13 +178,9 @@ function Row({ report, name, counts, caused, view, children }: RowProps) {
       <td>{counts.previous ?? '–'}</td>
       <td>{counts.wakings}</td>
       <td>{counts.weekend}</td>
-      <td>{counts.escalations}</td>
+      <td>{counts.escalatedPages}</td>
       <td>{counts.firings}</td>
       <td>{age(counts.medianDuration)}</td>
-      <td>{counts.acknowledged}</td>
-      <td>{counts.silenced}</td>
-      <td>{age(counts.medianTimeToAnswer)}</td>
-      <td className={classes.stripCell}>{children}</td>
-    </tr>
+    </>
   )
 }

@@ -121,7 +121,7 @@ export function Strip({
   return (
     <HistoryLink
       period={report}
-      view={{ alertname, topic: 'everything' }}
+      view={{ labels: { alertname }, topic: 'everything' }}
       title={t`The firings and notifications of ${alertname}`}
     >
       <svg

@@ -5,6 +5,7 @@ import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { reportCsv } from '../../../features/report/report-csv.ts'
 import type { WireReport } from '../../../features/report/schema.ts'
+import { UnroutedCard } from '../../alerts/unrouted-card.tsx'
 import { useGroups, useReceiverRecords } from '../../api/queries.ts'
 import { buttonClass } from '../../components/button/button.tsx'
 import card from '../../components/card/card.module.css'
@@ -15,6 +16,7 @@ import toolbar from '../../components/frame/toolbar.module.css'
 import { formatFilters, matchersOf } from '../../filter/chip.ts'
 import { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { formatNumber } from '../../i18n/formats.ts'
+import { language } from '../../i18n/language.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import type { SearchParams } from '../../url-search.ts'
@@ -24,9 +26,11 @@ import { readHistoryView } from '../history/model/history-view.ts'
 import { AdviceList } from './advice-list.tsx'
 import { CountTables } from './count-tables.tsx'
 import { FailureList } from './failure-list.tsx'
+import { HistoryLink } from './history-link.tsx'
 import { DayChart, WeekChart } from './report-charts.tsx'
 import { MethodNotes, Unused } from './report-notes.tsx'
 import classes from './report-page.module.css'
+import { periodChoices } from './report-period.ts'
 import { useReport } from './use-report.ts'
 
 export function ReportPage() {
@@ -34,11 +38,18 @@ export function ReportPage() {
   const navigate = useNavigate()
   const change = (part: SearchParams): void => void navigate({ to: '/history/report', search: { ...params, ...part } })
   const { chips, receiver } = useMemo(() => readHistoryView(params), [params])
-  const last = params.last?.at(-1) ?? '7d'
-  const zone = useObservable(useServices().settings.timeZone)
+  const by = params.by?.at(-1) ?? ''
+  const { settings, clock } = useServices()
+  const zone = useObservable(settings.timeZone)
+  const { choices, chosen } = periodChoices(params, { now: clock.now(), isUtc: zone === 'UTC' })
+  const changePeriod = (value: string): void => {
+    const { last, from, to } = choices.find((each) => each.value === value)?.parameters ?? {}
+    change({ last: last ? [last] : [], from: from ? [from] : [], to: to ? [to] : [] })
+  }
   const query = new URLSearchParams({
-    last,
+    ...chosen.parameters,
     receiver,
+    by,
     time_zone: zone === 'UTC' ? zone : new Intl.DateTimeFormat().resolvedOptions().timeZone,
   })
   for (const matcher of matchersOf(chips)) query.append('filter', String(matcher))
@@ -51,13 +62,7 @@ export function ReportPage() {
     () => new LabelVocabulary(() => groups?.alerts.map(({ labels }) => labels) ?? []),
     [groups],
   )
-  const periods: Record<string, string> = {
-    '1d': t`Last day`,
-    '7d': t`Last week`,
-    '14d': t`Last 14 days`,
-    '30d': t`Last 30 days`,
-  }
-  periods[last] ??= last
+  const labelNames = new Set([...(report?.labelNames ?? []), by]).difference(new Set(['alertname', '']))
   return (
     <>
       <PageTitle isHidden>{t`Noise report`}</PageTitle>
@@ -80,11 +85,15 @@ export function ReportPage() {
             receiver,
           )}
         />
+        <SelectField label={t`Time`} value={chosen.value} onChange={changePeriod} options={choices} />
         <SelectField
-          label={t`Time`}
-          value={last}
-          onChange={(length) => change({ last: [length] })}
-          options={Object.entries(periods).map(([value, text]) => ({ value, text }))}
+          label={t`Rows`}
+          value={by}
+          onChange={(name) => change({ by: name === '' ? [] : [name] })}
+          options={[
+            { value: '', text: t`By alert` },
+            ...Array.from(labelNames, (label) => ({ value: label, text: t`By ${label}` })),
+          ]}
         />
         {result && <a className={buttonClass()} download="tocsin-report.csv" href={csvUrl(result)}>{t`Export CSV`}</a>}
         {isRunning && (
@@ -96,18 +105,27 @@ export function ReportPage() {
       {error !== undefined && <p role="alert">{error}</p>}
       {report && (
         <div className={classes.report}>
+          <UnroutedCard
+            title={plural(report.unrouted.count, { one: '# alert reached no one', other: '# alerts reached no one' })}
+            unrouted={report.unrouted}
+            linkOf={(labels) => (
+              <HistoryLink period={report} view={{ labels, topic: 'everything' }}>{t`History`}</HistoryLink>
+            )}
+          />
           <FailureList report={report} />
           <div className={classes.overview}>
             <Headline report={report} />
             <DayChart report={report} />
             <WeekChart report={report} />
           </div>
+          {/* Whoever chooses a label has come for its figures. */}
+          {report.by && <CountTables report={report} />}
           <AdviceList
             report={report}
             isRunning={isRunning}
             onPick={(matcher) => change({ filter: [...formatFilters(chips), matcher] })}
           />
-          <CountTables report={report} />
+          {!report.by && <CountTables report={report} />}
           <Unused report={report} />
           <MethodNotes report={report} />
         </div>
@@ -117,10 +135,21 @@ export function ReportPage() {
 }
 
 function Headline({ report }: { readonly report: WireReport }) {
-  const { notifications, previous, wakings, weekend } = report.total
+  const { pages, notifications, previous, wakings, weekend } = report.total
   const before =
     previous === undefined ? t`The history does not cover the previous period.` : t`${previous} in the previous period`
+  const { from, to, timeZone, gaps } = report
+  const dates = new Intl.DateTimeFormat(language, { timeZone, dateStyle: 'medium' })
+  // The end is not part of the period, so December ends on the 31st.
+  const period = dates.formatRange(Date.parse(from), Date.parse(to) - 1)
+  const missing = gaps.find(({ cause }) => cause === 'no history')
+  const start = missing && dates.format(Date.parse(missing.to))
   const figures = [
+    [
+      pages,
+      plural(pages, { one: 'page', other: 'pages' }),
+      start ? t`${period}. The history has nothing before ${start}.` : period,
+    ],
     [notifications, plural(notifications, { one: 'notification', other: 'notifications' }), before],
     [
       wakings,

@@ -12,6 +12,7 @@ import type {
 } from '../../../features/simulation/schema.ts'
 import { targetLabel } from '../../../model/integration-name.ts'
 import { AlertsRow } from '../../alerts/alerts-row.tsx'
+import { UnroutedCard } from '../../alerts/unrouted-card.tsx'
 import { CardTable } from '../../components/card/card-table.tsx'
 import { cardBody, cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { useFirstRows } from '../../components/card/use-first-rows.tsx'
@@ -56,7 +57,7 @@ export function SimulationResult({
   const changed = receivers.filter((row) => changesOf(row) > 0)
   const verdict = differs ? summaryOf(total) : sameNotificationsVerdict(result)
   const { changed: edited = [], withSecrets = [] } = result.settings ?? {}
-  const { noLongerNotified, rerouted, newlyNotified } = result
+  const { unrouted, noLongerNotified, rerouted, newlyNotified } = result
   const lost = plural(noLongerNotified.count, {
     one: '# alert would have reached no receiver',
     other: '# alerts would have reached no receiver',
@@ -64,6 +65,13 @@ export function SimulationResult({
   return (
     <>
       {isOutdated && <TitledCard title={t`The configuration has changed since this simulation.`} severity="warning" />}
+      <UnroutedCard
+        title={plural(unrouted.count, {
+          one: '# alert would have had no route',
+          other: '# alerts would have had no route',
+        })}
+        unrouted={unrouted}
+      />
       <TitledCard
         title={
           // Without the label, the heading around a status would have no name.

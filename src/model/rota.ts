@@ -2,6 +2,7 @@
 // explanations, tests and the web page. The functions are pure.
 
 import type { Location } from '../formats/go/time/location.ts'
+import type { Matcher } from './matchers/matcher.ts'
 import type { Duration, Instant } from './time/instant.ts'
 import { firstInstantOf, latestLocalTime } from './time/zoned-time.ts'
 
@@ -27,7 +28,10 @@ export interface Rota {
   readonly deleted?: ReadonlySet<string>
 }
 
-/** Replaces the member `receiver` by the member `by` in every rota, from `startsAt` until before `endsAt`. */
+/** The matchers of each role binding of a silencer. */
+export type Bounds = readonly (readonly Pick<Matcher, 'type' | 'name' | 'value'>[])[]
+
+/** Replaces the member `receiver` by the member `by`, from `startsAt` until before `endsAt`. */
 export interface Override {
   readonly id: string
   readonly receiver: string
@@ -36,6 +40,8 @@ export interface Override {
   readonly endsAt: Instant
   readonly createdBy: string
   readonly comment?: string
+  /** Those of its creator. It applies only in the rotas that are within them, and without bounds in every rota. */
+  readonly bounds?: Bounds
   /**
    * The rotas in which it put someone else on call when it was made. A later rotation may move the member's shift away
    * from it.
@@ -186,13 +192,19 @@ function takesPriority(one: Override, other: Override): boolean {
   return one.createdAt === other.createdAt ? one.id > other.id : one.createdAt > other.createdAt
 }
 
+/** Overrides by the members that they replace. */
+export type OverridesByMember = ReadonlyMap<string, readonly Override[]>
+
+/** Groups overrides for `overridesOf`. */
+export function groupByMember(overrides: readonly Override[]): OverridesByMember {
+  return Map.groupBy(overrides, ({ receiver }) => receiver)
+}
+
 /**
- * Returns the overrides that can affect a rota: those of its members, those of their replacements in the same time, and
- * so on.
+ * Returns the overrides that can affect a rota with these members: theirs, those of their replacements in the same
+ * time, and so on.
  */
-export function overridesOf(rota: Rota, all: readonly Override[]): readonly Override[] {
-  const byMember = Map.groupBy(all, ({ receiver }) => receiver)
-  const members = membersOf(rota)
+export function overridesOf(members: readonly string[], byMember: OverridesByMember): readonly Override[] {
   const found = new Set(members.flatMap((member) => byMember.get(member) ?? []))
   // The loop also visits the overrides that it adds.
   for (const { by, startsAt, endsAt } of found)
@@ -207,7 +219,7 @@ export function overridesOf(rota: Rota, all: readonly Override[]): readonly Over
  * @param rest all other overrides
  */
 export function changesRota(override: Override, rota: Rota, rest: readonly Override[]): boolean {
-  if (!overridesOf(rota, [...rest, override]).includes(override)) return false
+  if (!overridesOf(membersOf(rota), groupByMember([...rest, override])).includes(override)) return false
   const ofOthers = rest.filter(({ receiver }) => receiver !== override.receiver)
   const earlier = rest.filter(
     ({ receiver, createdAt }) => receiver === override.receiver && createdAt < override.createdAt,

@@ -6,8 +6,11 @@ import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import type { WireShift } from '../../src/features/rotas/schema.ts'
 import { day } from '../../src/model/time/instant.ts'
+import { bearer, clientOf, tokenOf } from '../support/identity/secured-server.ts'
+import { teamAccess } from '../support/identity/team-server.ts'
 import { accessibilityFaults, type PageFixture, pageFixture } from '../support/page-fixture.ts'
 import { runCommand } from '../support/run-command.ts'
+import { scratchDirectory } from '../support/scratch-directory.ts'
 
 const configuration = readFileSync(new URL('../../config/examples/on-call.yml', import.meta.url), 'utf8')
 let fixture: PageFixture
@@ -205,4 +208,45 @@ test('a dialog does not say that a cover puts someone on call in hours that have
   const dialog = page.getByRole('dialog')
   await dialog.getByText('bob', { exact: true }).click()
   await expect.poll(() => dialog.getByText('This puts').allInnerTexts()).toEqual(['This puts cat on call for backup.'])
+})
+
+test("a team covers and takes back its own shifts, and leaves another team's alone", async () => {
+  const from = new Date(Date.now() - day).toISOString().slice(0, 16).replace('T', ' ')
+  const teams = { db: ['ann', 'bob'], web: ['ann', 'cat'] }
+  const routes = Object.keys(teams).map((name) => ({ matchers: [`team="${name}"`], receiver: name }))
+  const receivers = [
+    ...Object.entries(teams).map(([name, receivers]) => ({
+      name,
+      rota: { rotations: [{ from, every: '7d', receivers }] },
+    })),
+    ...['ann', 'bob', 'cat'].map((name) => ({ name, webhook_configs: [{ url: 'http://127.0.0.1:1' }] })),
+  ]
+  await using scratch = await scratchDirectory()
+  const roles = teamAccess({ db: [['team="db"']], web: [['team="web"']] })
+  const access = await scratch.write('web.yml', JSON.stringify({ ...roles, basic_auth_excluded_paths: ['/-/ready'] }))
+  await using server = await pageFixture({
+    configuration: JSON.stringify({ route: { receiver: 'ann', routes }, receivers }),
+    flags: [`--web.config.file=${access}`],
+  })
+  const { page } = await server.open('/on-call', { extraHTTPHeaders: bearer(tokenOf('db')) })
+  const dialog = page.getByRole('dialog')
+  const choose = async (member: string) => {
+    // This fails if the other rota has such a button too.
+    await page.getByRole('button', { name: 'Take over' }).click()
+    await dialog.getByText(member, { exact: true }).click()
+  }
+  await choose('bob')
+  await dialog.getByText('ann stays on call for web').waitFor()
+  expect(await dialog.getByText('cat', { exact: true }).count()).toBe(0)
+  await dialog.getByRole('button', { name: 'Take over' }).click()
+  await page.getByText('It does not apply in web').waitFor()
+
+  const cover = { receiver: 'ann', by: 'cat', endsAt: new Date(Date.now() + day) }
+  await clientOf(server.router.url).send('POST /api/tocsin/v1/overrides', bearer(tokenOf('web')), cover)
+  await page.getByText('entered by web').waitFor()
+  await choose('ann')
+  await dialog.getByRole('button', { name: 'Take over' }).click()
+  const overrides = page.getByRole('region', { name: 'Overrides' })
+  await expect.poll(() => overrides.getByRole('listitem').allInnerTexts()).toEqual([expect.stringContaining('by web')])
+  expect(await overrides.getByRole('button').count()).toBe(0)
 })

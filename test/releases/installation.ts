@@ -5,6 +5,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
+import { bearer, tokenEntries, tokenOf } from '../support/identity/secured-server.ts'
 import { type ChildProcess, startProcess } from '../support/processes/child-process.ts'
 import { freePort } from '../support/processes/free-port.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
@@ -316,6 +317,35 @@ export async function use(installation: Installation, folder: string): Promise<v
   await send('POST /api/tocsin/v1/schedules/skip', { scheduleID: id, startsAt: next[2]?.startsAt, isSkipped: true })
   writeFileSync(join(folder, 'conf.d/db.yml'), 'routes: a mistake')
   await send('POST /-/reload')
+}
+
+/**
+ * Stores an override with bounds, and a later change of the rotas that are within them. Only this step has logins. A
+ * release that allows no such override stores nothing.
+ */
+export async function coverWithinBounds({ url, restart, hasOverrides }: Installation, folder: string): Promise<void> {
+  if (!hasOverrides) return
+  const file = join(folder, 'alertmanager.yml')
+  const original = readFileSync(file, 'utf8')
+  const config = JSON.parse(original)
+  config.receivers.push({ name: 'secondary', rota: { next_in: 'primary' } })
+  config.route.routes.push({ receiver: 'secondary', matchers: ['team="primary"'] })
+  writeFileSync(file, JSON.stringify(config))
+  const binding = { role: 'silencer', tokens: ['team'], matchers: ['team="primary"'] }
+  const tocsin = { tokens: tokenEntries('team'), role_bindings: [binding] }
+  writeFileSync(join(folder, 'teams.yml'), JSON.stringify({ tocsin }))
+  await restart(0, ['--web.config.file=teams.yml'])
+  // It begins after the override of `use`, with which it would form a circle.
+  const [startsAt, endsAt] = [31, 45].map((days) => new Date(Date.now() + days * 86_400_000))
+  const response = await fetch(`${url}/api/tocsin/v1/overrides`, {
+    method: 'POST',
+    headers: { ...bearer(tokenOf('team')), 'content-type': 'application/json' },
+    body: JSON.stringify({ receiver: 'member-b', by: 'member-a', startsAt, endsAt }),
+  })
+  const text = await response.text()
+  if (!response.ok && !text.includes('without bounds')) throw new Error(text)
+  writeFileSync(file, original)
+  await restart(0)
 }
 
 /**

@@ -7,7 +7,7 @@ import { setTimeout } from 'node:timers/promises'
 import { framesIn, logFilesAmong } from '../../src/features/history/log/log-format.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { declaredSurface } from './declared-surface.ts'
-import { type Installation, install, interrupt, resolveUnclearly, use } from './installation.ts'
+import { coverWithinBounds, type Installation, install, interrupt, resolveUnclearly, use } from './installation.ts'
 import { observedSurface } from './observed-surface.ts'
 import { storeRareRecords } from './rare-records.ts'
 import { buildRelease, type Checkout, mustRun, recordedSurface, recordings, surfaceFile, today } from './release.ts'
@@ -35,6 +35,7 @@ say(`recorded ${relative('', folder)} and ${relative('', surfaceFile)}: commit t
 async function recordDataDirectory(checkout: Checkout, signal: NodeJS.Signals): Promise<void> {
   await using scratch = await scratchDirectory()
   await using server = await install(checkout, scratch.path, { mailPort })
+  await coverWithinBounds(server, scratch.path)
   const deletedSchedule = await storeRareRecords(server, scratch.path)
   await interrupt(server)
   await server.joinReplica()

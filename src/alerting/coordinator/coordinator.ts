@@ -338,7 +338,7 @@ export class Coordinator {
     this.#services.endedSilences.setDefault(next.config.silenceDefaults?.renotify ?? false)
     this.#context = { ...this.#services, generation: next }
     if (replaced !== undefined) this.#restoredRoutes.reloaded(replaced.config.route, next.config.route, now)
-    this.rotas.configure(next.config.rotas)
+    this.rotas.configure(next.config)
     this.deliveries.configure(next.config.receivers, next.receivers)
     this.escalator.regroup(() =>
       next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now),

@@ -2,16 +2,20 @@
 // Everything that needs to know who is on call asks here.
 
 import { randomUUID } from 'node:crypto'
-import * as v from 'valibot'
 import type { EventBus } from '../../model/events/event-bus.ts'
+import { implies } from '../../model/matchers/implies.ts'
 import {
   appliedOverrides,
+  type Bounds,
   changesRota,
   dutyAt,
+  groupByMember,
   isDuring,
   isSuperseded,
+  membersFrom,
   membersOf,
   type Override,
+  type OverridesByMember,
   overridesOf,
   type Period,
   periodAt,
@@ -20,15 +24,14 @@ import {
   shiftsFrom,
   withoutDeleted,
 } from '../../model/rota.ts'
-import { type Duration, day, type Instant, second } from '../../model/time/instant.ts'
+import { day, type Instant, second } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
-import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
+import type { RecordWrite } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
-import { decoderOf, storedInstant } from '../../platform/records/stored-fields.ts'
+import { OverrideRecords } from './override-records.ts'
 import { findCircle, findMismatch, type Mismatch } from './override-rules.ts'
+import { formatBounds, keyOf, matchersOf, RotaBounds, type RotaConfig } from './rota-bounds.ts'
 
-/** How long an override is kept after its end, so that a team can look up who was on call in the last year. */
-const retention: Duration = 400 * day
 /** Finding who is on call takes time for each override. */
 const maxOverrides = 500
 /** Forecasts ask about the next few shifts, and flushes about the present one. */
@@ -38,13 +41,10 @@ const firstRevisionAt: Instant = Date.UTC(2026, 0)
 
 export type OverrideInput = Omit<Override, 'id' | 'createdAt' | 'madeFor'>
 
-/** An override as it is stored. The names of the fields must not change. */
-interface StoredOverride extends Override {
-  /**
-   * Present once someone has removed the override, and '' if that person is not known. `endsAt` is then the time of the
-   * removal, or `startsAt`.
-   */
-  readonly removedBy?: string
+interface Refusal {
+  readonly refusal: string
+  /** True if the reason is the bounds. */
+  readonly isForbidden?: boolean
 }
 
 interface AddedOverride {
@@ -73,9 +73,17 @@ interface RotaView {
   readonly duties: (Period & { readonly duty: Shift })[]
 }
 
+interface InForce {
+  readonly all: readonly Override[]
+  readonly byMember: OverridesByMember
+}
+
 export class RotaStore {
   readonly #options: RotaStoreOptions
-  readonly #records: RecordCollection<StoredOverride>
+  readonly #records: OverrideRecords
+  /** Undefined before the first configuration. */
+  #bounds: RotaBounds | undefined
+  #configuredAt: Instant = 0
   #rotas: ReadonlyMap<string, Rota> = new Map()
   /** The same rotas without their deleted members. */
   #staffed: ReadonlyMap<string, Rota> = new Map()
@@ -87,16 +95,16 @@ export class RotaStore {
   readonly #views = new Map<string, RotaView>()
   /** When a reload has last put someone else on call, by rota. */
   readonly #reloadedAt = new Map<string, Instant>()
-  /** The ids of the overrides whose last write is under way, or has failed. */
-  readonly #unwritten = new Set<string>()
+  /** The result of `#inForce`. Cleared at each change. */
+  #allowed: InForce | undefined
   #revision = 0
 
   constructor(options: RotaStoreOptions) {
     this.#options = options
-    this.#records = options.records.collection({ name: 'overrides', decode })
-    this.#records.subscribe(({ value: override, previous }) => {
-      this.#views.clear()
+    this.#records = new OverrideRecords(options.records, (change) => {
+      this.#clearCaches()
       this.#revise()
+      const { value: override, previous } = change ?? {}
       // An instance that joins a cluster receives the overrides of a whole year, which must not be announced.
       if (override === undefined || override.endsAt < options.clock.now() - day) return
       const { removedBy } = override
@@ -120,7 +128,8 @@ export class RotaStore {
   }
 
   /** Replaces the rotas with those of a new configuration. */
-  configure(rotas: ReadonlyMap<string, Rota>): void {
+  configure(config: RotaConfig): void {
+    const { rotas } = config
     const now = this.#options.clock.now()
     const before = new Map(this.#rotas.keys().map((name) => [name, this.resolve(name, now)]))
     if (describe(rotas) !== describe(this.#rotas)) this.#revise()
@@ -128,7 +137,10 @@ export class RotaStore {
     this.#staffed = new Map(Array.from(rotas, ([name, rota]) => [name, withoutDeleted(rota)]))
     this.#members = new Set(this.#staffed.values().flatMap(membersOf))
     this.#mismatches = new WeakMap()
-    this.#views.clear()
+    this.#bounds = new RotaBounds(config, now)
+    this.#configuredAt = now
+    this.#clearCaches()
+    this.#records.recordScopes(now, ({ bounds }) => this.rotasWithin(bounds))
     for (const [rota, previous] of before) {
       const receiver = this.resolve(rota, now)
       if (receiver === previous) continue
@@ -171,9 +183,11 @@ export class RotaStore {
     return this.#viewOf(name)?.replacements ?? []
   }
 
-  /** Returns how many overrides that were to begin with a member's shift have been removed. */
-  cancellations(shift: Shift): number {
-    const removed = this.#records.values().filter(({ removedBy }) => removedBy !== undefined)
+  /** Returns how many overrides that were to begin with a member's shift in a rota have been removed. */
+  cancellations(rota: string, shift: Shift): number {
+    const removed = this.#records
+      .values()
+      .filter(({ removedBy, scope }) => removedBy !== undefined && (scope?.includes(rota) ?? true))
     return removed.filter(({ receiver, startsAt }) => receiver === shift.receiver && startsAt === shift.startsAt).length
   }
 
@@ -182,12 +196,17 @@ export class RotaStore {
    * shifts of an ended rotation may be those of deleted receivers.
    * @param assumed an override that counts as if it had just been added
    */
-  *shifts(name: string, from: Instant, assumed?: Pick<Override, 'receiver' | 'by' | keyof Period>): Generator<Shift> {
+  *shifts(
+    name: string,
+    from: Instant,
+    assumed?: Pick<Override, 'receiver' | 'by' | 'bounds' | keyof Period>,
+  ): Generator<Shift> {
     const view = this.#viewOf(name)
     if (view === undefined) return
     const added = assumed && { ...assumed, id: '', createdBy: '', createdAt: Number.MAX_SAFE_INTEGER }
     const { rota } = view.written
-    const overrides = added ? overridesOf(rota, [...this.#inForce(), added]) : view.written.overrides
+    const overrides =
+      added && this.#appliesIn(added, name) ? this.#overridesIn(name, rota, added) : view.written.overrides
     const now = this.#options.clock.now()
     const possible = overrides.filter(({ by, endsAt }) => endsAt <= now || this.#members.has(by))
     yield* shiftsFrom(withoutDeleted(rota, now), possible, from)
@@ -209,7 +228,12 @@ export class RotaStore {
       .values()
       .filter(({ endsAt, removedBy }) => endsAt > now && removedBy === undefined)
       .sort((one, other) => one.startsAt - other.startsAt || one.createdAt - other.createdAt)
-      .map((override) => ({ ...override, problem: this.#mismatchOf(override)?.problem }))
+      .map((override) => ({ ...override, problem: this.#problemOf(override) }))
+  }
+
+  /** Returns the rotas in which a silencer may override. Without bounds, these are all. */
+  rotasWithin(bounds: Bounds | undefined): ReadonlySet<string> {
+    return (bounds && this.#bounds?.rotasWithin(bounds)) ?? new Set(this.#rotas.keys())
   }
 
   /**
@@ -217,73 +241,171 @@ export class RotaStore {
    * shift in that time.
    */
   rotasChangedBy(override: Override): readonly string[] {
-    const near = this.#inForceDuring(override).filter(({ id }) => id !== override.id)
-    return Array.from(this.#rotas).flatMap(([name, rota]) => (changesRota(override, rota, near) ? name : []))
+    return this.#changedAmong((name) => this.#appliesIn(override, name), override)
   }
 
-  /** Whether an override will have no further effect, because later ones give its time to others. */
-  isSuperseded(override: Override): boolean {
-    return isSuperseded(override, this.#inForceDuring(override), this.#options.clock.now())
+  /** Returns the rotas in which an override would put someone else on call, if they were within its bounds. */
+  rotasExcludedFrom(override: Override): readonly string[] {
+    return override.bounds ? this.#changedAmong((name) => !this.#appliesIn(override, name), override) : []
+  }
+
+  /** Returns the rotas in which an override has no further effect, because later ones give its time to others. */
+  rotasSuperseding(override: Override): readonly string[] {
+    const now = this.#options.clock.now()
+    return Array.from(this.#reachOf(override)).flatMap(([name, others]) =>
+      isSuperseded(override, [...others, override], now) ? name : [],
+    )
   }
 
   /**
-   * Adds an override, or returns why that is not possible. A start in the past counts as now. Adds nothing if `by`
-   * already replaces the member for the whole period.
+   * Adds an override, or returns why that is not possible. A start in the past counts as now. Adds nothing if
+   * overrides with the same bounds already let `by` replace the member for the whole period.
    */
-  addOverride(input: OverrideInput): { readonly refusal: string } | AddedOverride {
+  addOverride(input: OverrideInput): Refusal | AddedOverride {
     const now = this.#options.clock.now()
     const others = this.overrides()
     // Of two overrides of one member, the later one must count, even within a millisecond.
     const createdAt = Math.max(now, ...others.map((other) => other.createdAt + 1))
     const override = { ...input, startsAt: Math.max(input.startsAt, now), id: randomUUID(), createdAt }
-    const mistake =
-      findMismatch(override, this.#staffed)?.problem ??
-      (override.endsAt <= override.startsAt ? 'an override must end after its start, and in the future' : undefined)
-    if (mistake !== undefined) return { refusal: mistake }
-    const near = this.#inForceDuring(override)
-    const applied = appliedOverrides(override, near)
-    if (applied.every((each): each is Override => each?.by === override.by) && applied[0] !== undefined)
-      return { override: applied[0], written: this.#ensureWritten(applied), isKept: true }
+    const { by, bounds } = override
+    const mistake = this.#checkMembers(override)
+    if (mistake !== undefined) return mistake
+    if (override.endsAt <= override.startsAt)
+      return { refusal: 'an override must end after its start, and in the future' }
+    const nearby = [...this.#reachOf(override).values()]
+    const applied = [...new Set(nearby.flatMap((near) => appliedOverrides(override, near)))]
+    const isSame = (other: Override | undefined): other is Override =>
+      other?.by === by && keyOf(other.bounds) === keyOf(bounds)
+    if (applied.every(isSame) && applied[0] !== undefined)
+      return { override: applied[0], written: this.#records.ensureWritten(applied), isKept: true }
+    // The teams must not be able to use up the overrides of an admin.
+    const counted = others.filter((other) => (other.bounds === undefined) === (bounds === undefined))
     const refusal =
-      (others.length >= maxOverrides ? `there are ${maxOverrides} overrides already: remove some` : undefined) ??
-      findCircle(override, near)
+      (counted.length >= maxOverrides ? `there are ${maxOverrides} overrides already: remove some` : undefined) ??
+      nearby
+        .values()
+        .map((near) => findCircle(override, near))
+        .find(Boolean)
     if (refusal !== undefined) return { refusal }
-    return { override, written: this.#write({ ...override, madeFor: this.rotasChangedBy(override) }), isKept: false }
+    const scope = bounds && { scope: [...this.rotasWithin(bounds)] }
+    const written = this.#records.write({ ...override, ...scope, madeFor: this.rotasChangedBy(override) })
+    return { override, written, isKept: false }
   }
 
-  /** Ends an override now. Returns undefined if there is no such override, or if it has ended. */
-  removeOverride(id: string, author = ''): RecordWrite | undefined {
+  /**
+   * Returns why a silencer with these bounds may not remove an override. That does not depend on whose shift it is,
+   * because a later override may put its member on call.
+   */
+  checkRemoval(override: Override, bounds: Bounds | undefined): string | undefined {
+    if (bounds === undefined) return undefined
+    const own = matchersOf(bounds)
+    if (override.bounds && matchersOf(override.bounds).every((each) => own.some((binding) => implies(each, binding))))
+      return undefined
+    const reached = [...this.#reachOf(override).keys()]
+    const outside = reached.find((name) => !this.rotasWithin(bounds).has(name))
+    if (reached.length > 0 && outside === undefined) return undefined
+    const reason = outside === undefined ? 'this one is in no such rota' : this.#bounds?.whyOutside(outside, bounds)
+    return `you may only remove overrides that stay in rotas within ${formatBounds(bounds)}: ${reason}`
+  }
+
+  /**
+   * Ends an override now, or returns why these bounds do not allow that. Returns undefined if there is no such
+   * override, or if it has ended.
+   */
+  removeOverride(id: string, author = '', bounds?: Bounds): Refusal | { readonly written: RecordWrite } | undefined {
     const override = this.#records.get(id)
     const now = this.#options.clock.now()
     if (override === undefined || override.endsAt <= now || override.removedBy !== undefined) return undefined
-    return this.#write({ ...override, endsAt: Math.max(now, override.startsAt), removedBy: author })
+    const refusal = this.checkRemoval(override, bounds)
+    if (refusal !== undefined) return { refusal, isForbidden: true }
+    const endsAt = Math.max(now, override.startsAt)
+    return { written: this.#records.write({ ...override, endsAt, removedBy: author }) }
+  }
+
+  /** With bounds, both members must be in a rota within them, so that no team puts another team's member on call. */
+  #checkMembers(override: Override): Refusal | undefined {
+    const { receiver, startsAt, bounds } = override
+    const problem = findMismatch(override, this.#staffed)?.problem
+    const own = [...this.#staffed].filter(([, rota]) => membersFrom(rota, startsAt).includes(receiver))
+    if (bounds === undefined || own[0] === undefined) return problem === undefined ? undefined : { refusal: problem }
+    const within = new Map(this.#staffed.entries().filter(([name]) => this.#appliesIn(override, name)))
+    const reason = own.some(([name]) => within.has(name))
+      ? findMismatch(override, within)?.problem
+      : `${receiver} is in no such rota, because ${this.#bounds?.whyOutside(own[0][0], bounds)}`
+    if (reason === undefined) return undefined
+    if (problem !== undefined && own.some(([name]) => within.has(name))) return { refusal: reason }
+    return { refusal: `you may only override in rotas within ${formatBounds(bounds)}: ${reason}`, isForbidden: true }
+  }
+
+  #problemOf(override: Override): string | undefined {
+    const { bounds, madeFor = [] } = override
+    const problem = this.#mismatchOf(override)?.problem
+    if (problem !== undefined || bounds === undefined) return problem
+    const lost = madeFor.find((name) => this.#rotas.has(name) && !this.#appliesIn(override, name))
+    if (lost === undefined || madeFor.some((name) => this.#appliesIn(override, name))) return undefined
+    if (this.rotasChangedBy(override).length > 0) return undefined
+    return `it applies only in rotas within ${formatBounds(bounds)}, but ${this.#bounds?.whyOutside(lost, bounds)}`
+  }
+
+  #appliesIn({ bounds }: Override, rota: string): boolean {
+    return bounds === undefined || this.rotasWithin(bounds).has(rota)
+  }
+
+  #changedAmong(isWanted: (rota: string) => boolean, override: Override): readonly string[] {
+    return this.#rotasNear(override)
+      .filter(({ name, rota, others }) => isWanted(name) && changesRota(override, rota, others))
+      .map(({ name }) => name)
+  }
+
+  /**
+   * Returns the rotas in which an override can still take effect, because its member is in them or replaces someone
+   * who is. Each comes with the other overrides that apply there in that time.
+   */
+  #reachOf(override: Override): ReadonlyMap<string, readonly Override[]> {
+    const left = { ...override, startsAt: Math.max(override.startsAt, this.#options.clock.now()) }
+    const reached = this.#rotasNear(left).filter(
+      ({ name, rota, others }) =>
+        this.#appliesIn(override, name) &&
+        overridesOf(membersFrom(rota, left.startsAt), groupByMember([...others, left])).includes(left),
+    )
+    return new Map(reached.map(({ name, others }) => [name, others]))
+  }
+
+  /**
+   * Returns the few rotas that an override may concern, whatever its bounds are. Each comes with the other overrides
+   * that apply there during it.
+   */
+  #rotasNear(override: Override): readonly { name: string; rota: Rota; others: readonly Override[] }[] {
+    const { id, startsAt, endsAt } = override
+    const near = this.#inForce().all.filter(
+      (each) => each.startsAt < endsAt && startsAt < each.endsAt && each.id !== id,
+    )
+    const byReplacement = Map.groupBy(near, ({ by }) => by)
+    const replaced = new Set([override.receiver])
+    // The loop also visits the members that it adds.
+    for (const member of replaced) for (const { receiver } of byReplacement.get(member) ?? []) replaced.add(receiver)
+    return Array.from(this.#rotas)
+      .filter(([, { rotations }]) => rotations.some(({ receivers }) => receivers.some((each) => replaced.has(each))))
+      .map(([name, rota]) => ({ name, rota, others: near.filter((other) => this.#appliesIn(other, name)) }))
+  }
+
+  #clearCaches(): void {
+    this.#views.clear()
+    this.#allowed = undefined
   }
 
   #revise(): void {
     this.#revision = Math.max(this.#revision + 1, Math.floor((this.#options.clock.now() - firstRevisionAt) / second))
   }
 
-  async #write(override: StoredOverride): RecordWrite {
-    this.#unwritten.add(override.id)
-    const error = await this.#records.set(override.id, override, { expiresAt: override.endsAt + retention })
-    if (error === undefined) this.#unwritten.delete(override.id)
-    return error
-  }
-
-  /** A request that is repeated while the disk fails must not be confirmed, so what it relies on is written again. */
-  async #ensureWritten(overrides: readonly Override[]): RecordWrite {
-    const ids = new Set(overrides.map(({ id }) => id)).intersection(this.#unwritten)
-    const stored = [...ids].flatMap((id) => this.#records.get(id) ?? [])
-    return (await Promise.all(stored.map((each) => this.#write(each)))).find(Boolean)
-  }
-
   #viewOf(name: string): RotaView | undefined {
     const rota = this.#rotas.get(name)
     if (rota === undefined || this.#views.has(name)) return this.#views.get(name)
-    const overrides = overridesOf(rota, this.#inForce())
+    const overrides = this.#overridesIn(name, rota)
     const view = {
       rota: this.#staffed.get(name) as Rota, // It has the same keys.
-      overrides: overrides.filter(({ by }) => this.#members.has(by)),
+      // If the clock is set back, what a past configuration allowed must not decide who is paged.
+      overrides: overrides.filter((each) => this.#members.has(each.by) && this.#appliesIn(each, name)),
       written: { rota, overrides },
       replacements: [...new Set(overrides.map(({ by }) => by))],
       duties: [],
@@ -292,16 +414,37 @@ export class RotaStore {
     return view
   }
 
-  /** Returns the overrides for as long as the configuration allows them, including those that have ended. */
-  #inForce(): readonly Override[] {
-    return this.#records.values().flatMap((override) => {
-      const endsAt = this.#mismatchOf(override)?.from ?? override.endsAt
-      return override.startsAt < endsAt ? { ...override, endsAt } : []
+  /** Returns the overrides that can affect a rota, each for as long as the rota is or was within its bounds. */
+  #overridesIn(name: string, rota: Rota, added?: Override): readonly Override[] {
+    const members = membersOf(rota)
+    const { all, byMember } = this.#inForce()
+    const candidates = overridesOf(members, added ? groupByMember([...all, added]) : byMember)
+    const parts = candidates.flatMap((each) =>
+      each.bounds && each !== added ? this.#partsWithinBounds(each, name) : each,
+    )
+    return overridesOf(members, groupByMember(parts))
+  }
+
+  /** People are paid by their past hours, so a reload decides only about the time after it. */
+  #partsWithinBounds(override: Override, rota: string): readonly Override[] {
+    const isWithin = this.#appliesIn(override, rota)
+    return this.#records.scopesOf(override).flatMap(({ scope, ...period }) => {
+      const isPast = period.endsAt <= this.#configuredAt
+      const mayBeRenamed = scope.some((name) => !this.#rotas.has(name))
+      const applies = isPast ? scope.includes(rota) || (isWithin && mayBeRenamed) : isWithin
+      return applies ? { ...override, ...period } : []
     })
   }
 
-  #inForceDuring(period: Period): readonly Override[] {
-    return this.#inForce().filter(({ startsAt, endsAt }) => startsAt < period.endsAt && period.startsAt < endsAt)
+  /** Returns the overrides for as long as the rotations allow them, including those that have ended. */
+  #inForce(): InForce {
+    if (this.#allowed !== undefined) return this.#allowed
+    const all = this.#records.values().flatMap((override) => {
+      const endsAt = this.#mismatchOf(override)?.from ?? override.endsAt
+      return override.startsAt < endsAt ? { ...override, endsAt } : []
+    })
+    this.#allowed = { all, byMember: groupByMember(all) }
+    return this.#allowed
   }
 
   #mismatchOf(override: Override): Mismatch | undefined {
@@ -324,12 +467,3 @@ function computeDuty({ rota, overrides, duties }: RotaView, at: Instant): Shift 
   duties.splice(maxCachedDuties)
   return duty
 }
-
-const decode: (json: unknown) => StoredOverride | undefined = decoderOf(
-  v.looseObject({
-    ...v.entriesFromList(['id', 'receiver', 'by', 'createdBy'], v.string()),
-    ...v.entriesFromList(['comment', 'removedBy'], v.exactOptional(v.string())),
-    ...v.entriesFromList(['startsAt', 'endsAt', 'createdAt'], storedInstant),
-    madeFor: v.exactOptional(v.array(v.string())),
-  }),
-)

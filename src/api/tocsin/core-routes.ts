@@ -68,7 +68,9 @@ export function coreRoutes(context: ApiContext, sections: readonly OperationSect
           ),
         },
       },
-      handle: () => ({ json: Object.assign(operationOf(deps), ...sections.map((section) => section.read())) }),
+      handle: ({ caller }) => ({
+        json: Object.assign(operationOf(deps), ...sections.map((section) => section.read(caller))),
+      }),
     }),
     defineRoute({
       method: 'GET',

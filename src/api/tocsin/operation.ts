@@ -4,6 +4,7 @@
 import { withDeprecatedFields } from '../../model/deprecated-names.ts'
 import { type Duration, minute, second } from '../../model/time/instant.ts'
 import type { ApiDeps, ClusterView } from '../api-deps.ts'
+import type { Caller } from '../identity/caller.ts'
 import type * as w from '../wire.ts'
 import { isoTime } from './iso-time.ts'
 import type { WireOperation } from './operation-schema.ts'
@@ -11,7 +12,7 @@ import type { WireOperation } from './operation-schema.ts'
 /** Fields that a feature adds to the response. */
 export interface OperationSection {
   readonly fields: w.Fields
-  read(): object
+  read(caller: Caller | undefined): object
 }
 
 export function operationOf(deps: Pick<ApiDeps, 'clock' | 'cluster' | 'operation' | 'startedAt'>): WireOperation {

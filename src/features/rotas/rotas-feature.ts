@@ -8,7 +8,7 @@ import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import { gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { explainRotas } from './explain-rotas.ts'
-import { listOverrides, overrideRoutes, wireOverride } from './override-routes.ts'
+import { listOverrides, lostRotas, overrideRoutes, wireOverride } from './override-routes.ts'
 import { WireRotas } from './schema.ts'
 import { isOutdatedShift, ShiftNotices } from './shift-notices.ts'
 import { shiftsRoute } from './shifts-route.ts'
@@ -46,10 +46,19 @@ export function rotasFeature(needs: Needs): Contribution {
       })),
   })
   async function warnOfOverrides(): Promise<void> {
-    const overrides = await runWithinBudget(listOverrides(rotas), scheduler.startJob())
-    for (const { id, receiver, problem, formerRotas } of overrides) {
+    const overrides = await runWithinBudget(
+      listOverrides(rotas, (override) => ({ ...wireOverride(override, rotas), lost: lostRotas(override, rotas) })),
+      scheduler.startJob(),
+    )
+    for (const { id, receiver, problem, formerRotas, lost } of overrides) {
       if (problem !== undefined)
         logger.warn('An override has no effect, so the replaced member is paged', { id, receiver, err: problem })
+      else if (lost.length > 0)
+        logger.warn('A rota has left the bounds of an override, so the replaced member is paged there', {
+          id,
+          receiver,
+          rotas: lost.join(),
+        })
       if (formerRotas !== undefined)
         logger.warn('An override no longer covers the shift that it was made for', {
           id,
@@ -64,11 +73,13 @@ export function rotasFeature(needs: Needs): Contribution {
     explanation: { explain: (labels, at) => ({ sentences: explainRotas(labels, at, coordinator) }) },
     operation: {
       fields: WireRotas.entries,
-      read(): WireRotas {
+      read(caller): WireRotas {
+        const within = rotas.rotasWithin(caller?.grant.bounds)
         const all = Array.from(rotas.all, ([name, rota]) => ({
           name,
           members: membersFrom(rota, clock.now()).filter((member) => !rota.deleted?.has(member)),
           onCall: rotas.resolve(name, clock.now()),
+          ...(!within.has(name) && { outOfBounds: true }),
         }))
         const ignored = ignoredOverrides().map((each) => wireOverride(each, rotas))
         const shifts = [...reassigned.values()].filter(isPresent).map(({ at: _, ...shift }) => shift)

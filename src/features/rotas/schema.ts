@@ -2,6 +2,7 @@
 
 import * as v from 'valibot'
 import { comment } from '../../api/tocsin/comment.ts'
+import { WireBounds } from '../../api/tocsin/schema.ts'
 import * as w from '../../api/wire.ts'
 import { parseTimestamp } from '../../model/time/timestamp.ts'
 
@@ -15,7 +16,7 @@ export const WireShift = w.component('Shift', 'A time in which one member of a r
 })
 export type WireShift = w.Json<typeof WireShift>
 
-export const WireOverride = w.component('Override', 'Replaces a member in every rota for a time.', {
+export const WireOverride = w.component('Override', 'Replaces a member for a time, in every rota that is within its bounds.', {
   id: w.text,
   receiver: w.about(w.text, 'The member who is replaced.'),
   by: w.about(w.text, 'The member who is on call instead.'),
@@ -23,12 +24,15 @@ export const WireOverride = w.component('Override', 'Replaces a member in every 
   endsAt: w.time,
   createdBy: w.text,
   comment: w.optional(w.text),
+  bounds: w.optional(w.list(WireBounds), 'Those of its creator. Absent if it applies in every rota.'),
   rotas: w.optional(w.list(w.text), 'The rotas in which it puts someone else on call. Empty if the member has no shift in that time. Absent with `problem`.'),
   formerRotas: w.optional(w.list(w.text), 'The rotas that it changed when it was made, and in which the member has no shift in that time any more. Absent if there are none.'),
+  excludedRotas: w.optional(w.list(w.text), 'The rotas that it would change if they were within its bounds. Absent if there are none.'),
+  outOfBounds: w.optional(w.boolean, "Present in the list if the client's bounds do not allow removing it."),
   problem: w.optional(w.text, 'Present if the override has no effect since a reload, from a later time on, or because later overrides give its time to others: why.'),
   kept: w.optional(
     w.boolean,
-    'Present in the response to a POST that has changed nothing, because `by` already replaces the member for the whole period. This override is the one that applies at the requested start.',
+    'Present in the response to a POST that has changed nothing, because overrides with the same bounds already let `by` replace the member for the whole period. This override is the one that applies at the requested start.',
   ),
 })
 export type WireOverride = w.Json<typeof WireOverride>
@@ -37,7 +41,7 @@ const time = w.parsed((text) => parseTimestamp(text)?.at, 'must be a time such a
 
 export const WirePostableOverride = w.component('PostableOverride', 'The body of POST /api/tocsin/v1/overrides.', {
   receiver: w.about(w.text, 'The member to replace.'),
-  by: w.about(w.text, 'Another member of one of its rotas.'),
+  by: w.about(w.text, "Another member of one of its rotas, which must be within the client's bounds."),
   startsAt: w.optional(time, 'By default, and if it is in the past: now.'),
   endsAt: time,
   createdBy: w.optional(v.fallback(w.text, ''), 'Required unless the client is authenticated. Then its name is used instead.'),
@@ -47,7 +51,17 @@ export type WirePostableOverride = w.Json<typeof WirePostableOverride>
 
 /** What rotas add to GET /api/tocsin/v1/operation. */
 export const WireRotas = w.object({
-  rotas: w.optional(w.list(w.object({ name: w.text, members: w.list(w.text), onCall: w.text })), 'Absent if no receiver is a rota. `members` lacks those who have left.'),
+  rotas: w.optional(
+    w.list(
+      w.object({
+        name: w.text,
+        members: w.list(w.text),
+        onCall: w.text,
+        outOfBounds: w.optional(w.boolean, "Present if the client's bounds do not allow overrides in this rota."),
+      }),
+    ),
+    'Absent if no receiver is a rota. `members` lacks those who have left.',
+  ),
   reassignedShifts: w.optional(
     w.list(w.object({ rota: w.text, receiver: w.text, previous: w.text })),
     'The present shifts that a reload has given to `receiver` instead of `previous`. Absent if there are none.',

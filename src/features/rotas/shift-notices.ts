@@ -85,7 +85,7 @@ export class ShiftNotices implements Disposable {
       next = Math.min(next, ...later.map(({ before }) => startsAt - before))
       if (startsAt - longest > now) break
       if (!Number.isFinite(startsAt) || (startsAt + maxAge <= now && !this.#handedOver.has(rota))) continue
-      const about = { rota, zone, cancellations: rotas.cancellations(shift) }
+      const about = { rota, zone, cancellations: rotas.cancellations(rota, shift) }
       // An override may make several notices for one receiver due at once. Only the last of them is sent.
       for (const [receiver, own] of Map.groupBy(due, ({ receiver }) => receiver)) {
         const before = Math.min(...own.map((each) => each.before))

@@ -35,7 +35,7 @@ export function shiftsRoute({
       to: timeParameter('The list ends with the last shift that begins earlier. By default, a year after `from`.'),
       replace: w.optional(
         w.text,
-        'With `by`: lists the shifts as if this member were replaced from `from` until `to`.',
+        'With `by`: lists the shifts as if this member were replaced from `from` until `to`, by an override of the client.',
       ),
       by: w.optional(w.text, 'The member who replaces `replace`.'),
       format: w.optional(
@@ -48,7 +48,7 @@ export function shiftsRoute({
       400: invalidRequest,
       404: refusal('The receiver is neither a rota nor a member of one'),
     },
-    async handle({ query }) {
+    async handle({ query, caller }) {
       const { receiver, from = clock.now(), to = from + 366 * day, replace, by, format } = query
       if (to <= from) return errorResponse(400, 'to must be later than from')
       if (!replace !== !by) return errorResponse(400, 'replace and by need each other')
@@ -63,7 +63,8 @@ export function shiftsRoute({
         return errorResponse(404, `${JSON.stringify(receiver)} is neither a rota nor a member of one; ${known}`)
       }
       const period = { startsAt: from, endsAt: to }
-      const assumed = replace && by ? { receiver: replace, by, ...period } : undefined
+      const bounds = caller?.grant.bounds
+      const assumed = replace && by ? { receiver: replace, by, ...period, ...(bounds && { bounds }) } : undefined
       // A calendar drops the events that its feed no longer has.
       const hasPast = format === 'ics' && query.from === undefined
       const listing = listShifts(names, period, function* (rota) {

@@ -1,7 +1,7 @@
 // Says in the silence form that the user's role does not allow the silence, before the server has to.
 
 import { t } from '@lingui/core/macro'
-import { implies } from '../../api/identity/silences/implies.ts'
+import { implies } from '../../model/matchers/implies.ts'
 import { Button } from '../components/button/button.tsx'
 import { type Chip, matchersOf, parseFilters } from '../filter/chip.ts'
 import classes from './role-notice.module.css'

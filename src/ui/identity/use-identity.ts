@@ -14,9 +14,3 @@ export function useIdentity(): WireIdentity | undefined {
 export function useMaySilence(): boolean {
   return useIdentity()?.role !== 'viewer'
 }
-
-/** An override redirects the pages of all alerts, so it needs a silencer without bounds. */
-export function useMayOverride(): boolean {
-  const identity = useIdentity()
-  return identity?.role !== 'viewer' && identity?.bounds === undefined
-}

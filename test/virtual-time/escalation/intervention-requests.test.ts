@@ -106,17 +106,6 @@ test('a silencer cannot escalate outside its bounds', async () => {
   ).toBe(403)
 })
 
-test.each(['POST /api/tocsin/v1/overrides', 'DELETE /api/tocsin/v1/overrides?id=1'])(
-  'a silencer with bounds may not %s',
-  async (line) => {
-    const body = line.startsWith('POST') ? { receiver: 'a', by: 'b', endsAt: '2999-01-01T00:00:00Z' } : undefined
-    expect(await server.send(line, as('dba'), body)).toMatchObject({
-      status: 403,
-      text: expect.stringContaining('without bounds'),
-    })
-  },
-)
-
 test('a form on another site cannot acknowledge', async () => {
   expect((await server.send(`POST ${path}`, { ...as('dba'), 'content-type': 'text/plain' }, valid)).status).toBe(415)
 })

@@ -1,10 +1,10 @@
 // Finds the rules of the silence policy that a silence breaks.
 
+import { examinedMatchers } from '../../../model/matchers/implies.ts'
 import type { Silence } from '../../../model/silence.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { SilenceRule } from '../schema/silence-rule-schema.ts'
-import { examinedMatchers } from './implies.ts'
 
 /** Searching a longer comment could stall the event loop. */
 const maxCommentLength = 4096

@@ -3,11 +3,11 @@
 import type { Admission, SilenceChange, SilenceRefusal } from '../../../alerting/silences/silence-change.ts'
 import type { SilenceDraft, SilenceInput } from '../../../alerting/silences/silence-rules.ts'
 import { isResolvedAt } from '../../../model/alert.ts'
+import { implies } from '../../../model/matchers/implies.ts'
 import { formatMatchers, type Matcher, matchAll } from '../../../model/matchers/matcher.ts'
 import { overrideAnnotation, policyRefusal } from '../../../model/policy-override.ts'
 import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 import type { ApiDeps } from '../../api-deps.ts'
-import { implies } from '../../identity/silences/implies.ts'
 import { type AlertCounts, findViolations } from '../../identity/silences/silence-policy.ts'
 import type { SilenceRights } from '../../identity/silences/silence-rights.ts'
 

@@ -22,7 +22,7 @@ const example = 'tocsin override add on-call-a --by=on-call-c --duration=15h'
 
 const add = defineCommand({
   name: 'add',
-  summary: 'Temporarily replace a member in every rota.',
+  summary: 'Temporarily replace a member in every rota, or in those within your bounds.',
   details: `  ${example}`,
   operandName: 'member',
   maxOperands: 1,
@@ -129,7 +129,9 @@ function print(overrides: readonly WireOverride[], { flags, io }: Pick<Invocatio
   printList(overrides, { header, rowOf, blockOf }, { flags, io })
 }
 
-function effectOf({ receiver, rotas = [], formerRotas, problem }: WireOverride): string {
+function effectOf({ receiver, rotas = [], formerRotas, excludedRotas, problem }: WireOverride): string {
   const lost = formerRotas === undefined ? '' : ` (made for ${formerRotas.join(', ')}, but that shift has moved)`
-  return (rotas.join(', ') || `no effect: ${problem ?? `${receiver} has no shift in this period`}`) + lost
+  const excluded = excludedRotas && !problem ? ` (not in ${excludedRotas.join(', ')}: outside its bounds)` : ''
+  const noShift = `${receiver} has no shift ${excludedRotas ? 'within its bounds ' : ''}in this period`
+  return (rotas.join(', ') || `no effect: ${problem ?? noShift}`) + lost + excluded
 }

@@ -16,8 +16,11 @@ export function useCovers(shift: WireShift): readonly WireOverride[] | undefined
   const applies = ({ by }: WireOverride): number => Number(by === shift.receiver)
   return useOverrides()
     .data?.filter(
-      ({ receiver, startsAt, endsAt }) =>
-        receiver === shift.insteadOf && startsAt < shift.endsAt && shift.startsAt < endsAt,
+      ({ receiver, startsAt, endsAt, excludedRotas }) =>
+        receiver === shift.insteadOf &&
+        !excludedRotas?.includes(shift.rota) &&
+        startsAt < shift.endsAt &&
+        shift.startsAt < endsAt,
     )
     .sort((one, other) => applies(one) - applies(other))
 }
@@ -35,7 +38,12 @@ export function EndedCovers({ shift }: { readonly shift: WireShift }) {
               <strong>{by}</strong> {t`instead of ${receiver}`}{' '}
               <span className="quiet">{t`entered by ${createdBy}`}</span>
               <Period {...override} />
-              {(override.startsAt < shift.startsAt || shift.endsAt < override.endsAt) && (
+              {override.outOfBounds && (
+                <strong
+                  className={classes.problem}
+                >{t`You cannot end it, because it reaches a rota outside your bounds.`}</strong>
+              )}
+              {!override.outOfBounds && (override.startsAt < shift.startsAt || shift.endsAt < override.endsAt) && (
                 <strong className={classes.problem}>{t`It also ends for its time outside this shift.`}</strong>
               )}
             </span>

@@ -14,7 +14,7 @@ import { FieldError } from '../../components/field/field-error.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { formatDate } from '../../components/time/format-time.ts'
 import { useNow } from '../../components/time/times.tsx'
-import { useMayOverride } from '../../identity/use-identity.ts'
+import { useMaySilence } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { type CalendarDay, dayAfter } from '../calendar/calendar-days.ts'
@@ -22,7 +22,7 @@ import classes from './on-call-page.module.css'
 import { ShiftChart } from './shift-chart.tsx'
 import { Period, ShiftTime } from './shift-times.tsx'
 import { TakeOverDialog } from './take-over-dialog.tsx'
-import { useColleagues, useOverrideChanges, useOverrides, useShifts } from './use-shifts.ts'
+import { useColleagues, useOverrideChanges, useOverrides, useReplaced, useShifts } from './use-shifts.ts'
 
 const weeksShown = 6
 /** The list of later shifts reaches further than the picture, because holidays are planned early. */
@@ -47,10 +47,10 @@ export function OnCallPage() {
         <p className="quiet">{t`No rotas are configured. Add the rota key to a receiver to see who is on call.`}</p>
       )}
       <div className={`${card.ground} ${classes.rotas}`}>
-        {operation?.rotas?.map(({ name, members }) => {
+        {operation?.rotas?.map(({ name, members, outOfBounds = false }) => {
           const own = shifts?.filter(({ rota }) => rota === name) ?? []
           return (
-            <Rota key={name} name={name} shifts={own}>
+            <Rota key={name} name={name} shifts={own} isOutOfBounds={outOfBounds}>
               <ShiftChart
                 shifts={own.filter(({ startsAt }) => Date.parse(startsAt) < period.to)}
                 members={members}
@@ -69,15 +69,17 @@ export function OnCallPage() {
 interface RotaProps {
   readonly name: string
   readonly shifts: readonly WireShift[]
+  readonly isOutOfBounds: boolean
   readonly children: React.ReactNode
 }
 
-function Rota({ name, shifts, children: chart }: RotaProps) {
+function Rota({ name, shifts, isOutOfBounds, children: chart }: RotaProps) {
   const { client } = useServices()
   const now = useNow()
-  const mayOverride = useMayOverride()
+  const mayOverride = useMaySilence() && !isOutOfBounds
   const colleaguesOf = useColleagues()
-  const mayReplace = ({ receiver }: WireShift): boolean => mayOverride && colleaguesOf(receiver).length > 0
+  const replacedIn = useReplaced()
+  const mayReplace = (shift: WireShift): boolean => mayOverride && colleaguesOf(replacedIn(shift)).length > 0
   const [chosen, choose] = useState<WireShift>()
   // `now` is rounded down, and an override begins within the second.
   const [current, ...later] = shifts.filter(({ endsAt }) => Date.parse(endsAt) >= now + 1000)
@@ -130,7 +132,7 @@ function Overrides() {
   const { toasts } = useServices()
   const { data: overrides = [], error } = useOverrides()
   const { remove } = useOverrideChanges()
-  const mayOverride = useMayOverride()
+  const mayOverride = useMaySilence()
   if (overrides.length === 0)
     return <FieldError text={error === null ? undefined : t`The overrides could not be loaded: ${error.message}`} />
   const end = ({ id, by, receiver }: WireOverride): void =>
@@ -147,7 +149,7 @@ function Overrides() {
     <TitledCard title={t`Overrides`}>
       <ul className={classes.list}>
         {overrides.map((override) => {
-          const { id, by, receiver, createdBy, comment, rotas, formerRotas, problem } = override
+          const { id, by, receiver, createdBy, comment, rotas, formerRotas, excludedRotas, problem } = override
           return (
             <li key={id} className={cardRow}>
               <span>
@@ -157,7 +159,7 @@ function Overrides() {
                   {comment && `: ${comment}`}
                 </span>
                 <Period {...override} />
-                {rotas?.length === 0 && (
+                {rotas?.length === 0 && excludedRotas === undefined && (
                   <strong className={classes.problem}>{t`${receiver} has no shift in this period.`}</strong>
                 )}
                 {formerRotas?.map((rota) => (
@@ -166,9 +168,18 @@ function Overrides() {
                     className={classes.problem}
                   >{t`It was created for a shift in ${rota} that has since moved.`}</strong>
                 ))}
+                {problem === undefined &&
+                  excludedRotas?.map((rota) => (
+                    <strong
+                      key={rota}
+                      className={classes.problem}
+                    >{t`It does not apply in ${rota}, which is outside its creator's bounds.`}</strong>
+                  ))}
                 {problem !== undefined && <strong className={classes.problem}>{t`No effect: ${problem}`}</strong>}
               </span>
-              {mayOverride && <Button variant="text" onClick={() => end(override)}>{t`Remove`}</Button>}
+              {mayOverride && !override.outOfBounds && (
+                <Button variant="text" onClick={() => end(override)}>{t`Remove`}</Button>
+              )}
             </li>
           )
         })}

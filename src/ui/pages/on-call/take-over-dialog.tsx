@@ -11,13 +11,14 @@ import { ChoiceGroup } from '../../components/field/choice-group.tsx'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { TextField } from '../../components/field/text-field.tsx'
 import { DateTimeField } from '../../components/time/date-time-field.tsx'
+import { useIdentity } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { EndedCovers, useCovers } from './ended-covers.tsx'
 import classes from './on-call-page.module.css'
 import { Period } from './shift-times.tsx'
 import { SideEffects } from './side-effects.tsx'
-import { useColleagues, useTakers } from './use-shifts.ts'
+import { useColleagues, useReplaced, useTakers } from './use-shifts.ts'
 import { takeOverKey, useTakeBack, useTakeOver } from './use-take-over.ts'
 
 interface TakeOverDialogProps {
@@ -30,7 +31,9 @@ interface TakeOverDialogProps {
 export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
   const { clock, queries, settings } = useServices()
   const zone = useObservable(settings.timeZone)
-  const { receiver, insteadOf } = shift
+  const { insteadOf } = shift
+  const receiver = useReplaced()(shift)
+  const hasBounds = useIdentity()?.bounds !== undefined
   const colleaguesOf = useColleagues()
   const [by, setBy] = useState<string | null>(null)
   // A start in the past counts as now, by the server's clock.
@@ -51,12 +54,13 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
   const returned = cover &&
     inReturn && { receiver: inReturn.receiver, by: receiver, startsAt: inReturn.startsAt, endsAt: inReturn.endsAt }
   const returnedTo = useTakers(inReturn, returned)
-  const maySwap = isTaken && isOnly(receiver, returnedTo)
+  const maySwap = receiver === shift.receiver && isTaken && isOnly(receiver, returnedTo)
   const back = maySwap && returned?.startsAt === swappedStart ? returned : undefined
   const takeOver = useTakeOver(onClose)
   const takeBack = useTakeBack(onClose)
   const { error } = isTakenBack ? takeBack : takeOver
-  const isReady = !takeOver.isPending && !takeBack.isPending && (isTakenBack ? covers.length > 0 : cover !== undefined)
+  const mayEnd = covers.length > 0 && !covers.some(({ outOfBounds }) => outOfBounds)
+  const isReady = !takeOver.isPending && !takeBack.isPending && (isTakenBack ? mayEnd : cover !== undefined)
   const submit = (): void => {
     // The second click of a double click may come before the button is disabled.
     if (queries.isMutating({ mutationKey: takeOverKey }) > 0) return
@@ -76,7 +80,9 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
       description={
         isTakenBack
           ? t`This ends the cover for ${by} that is listed below, in every rota. Hours that have passed stay as they are.`
-          : t`During this period, the chosen member covers for ${receiver} in every rota and is notified of firing alerts.`
+          : hasBounds
+            ? t`During this period, the chosen member covers for ${receiver} in the rotas within your bounds and is notified of firing alerts.`
+            : t`During this period, the chosen member covers for ${receiver} in every rota and is notified of firing alerts.`
       }
       submit={<Button type="submit" variant="primary" disabled={!isReady}>{t`Take over`}</Button>}
       onSubmit={submit}

@@ -52,11 +52,25 @@ export function useOverrides() {
   return useRotaResource<readonly WireOverride[]>(overridesPath)
 }
 
-/** Returns a function that lists who may replace a member: the others in all of that member's rotas. */
+/** The rotas that are within the user's bounds. Without bounds, these are all. */
+export function useOwnRotas() {
+  return useOperation().data?.rotas?.filter(({ outOfBounds }) => !outOfBounds) ?? []
+}
+
+/** Returns a function that lists whom the user may let replace a member: the others in that member's rotas. */
 export function useColleagues(): (member: string) => readonly string[] {
-  const lists = useOperation().data?.rotas?.map(({ members }) => members) ?? []
+  const lists = useOwnRotas().map(({ members }) => members)
   return (member) =>
     [...new Set(lists.filter((list) => list.includes(member)).flat())].filter((name) => name !== member)
+}
+
+/**
+ * Returns a function that says whom an override for a shift has to replace. That is whoever is on call, unless an admin
+ * has brought that person in from outside the user's bounds.
+ */
+export function useReplaced(): (shift: WireShift) => string {
+  const colleaguesOf = useColleagues()
+  return ({ receiver, insteadOf = receiver }) => (colleaguesOf(receiver).length > 0 ? receiver : insteadOf)
 }
 
 /** Returns functions that change overrides. They reject with an ApiError. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { LabelSet } from '../../../model/labels/label-set.ts'
-import { Matcher, type MatchType, matchAll } from '../../../model/matchers/matcher.ts'
-import { compileSearch } from '../../../model/matchers/regexp.ts'
+import { LabelSet } from '../labels/label-set.ts'
 import { implies } from './implies.ts'
+import { Matcher, type MatchType, matchAll } from './matcher.ts'
+import { compileSearch } from './regexp.ts'
 
 /** Parses matchers without quotes or escapes, separated by ` & `. */
 function parse(text: string): readonly Matcher[] {

@@ -1,9 +1,9 @@
-// Decides whether every alert that a silence matches also matches the bounds of a silencer. The answer is true only
-// with a proof, so a regular expression that is too intricate is refused. docs/architecture/identity.md has the whole
-// argument.
+// Decides whether every alert that a silence or a route matches also matches the bounds of a silencer. The answer is
+// true only with a proof, so a regular expression that is too intricate is refused. docs/architecture/identity.md has
+// the whole argument.
 
-import type { Matcher } from '../../../model/matchers/matcher.ts'
-import { literalAlternatives } from '../../../model/matchers/regexp-fast-path.ts'
+import type { Matcher } from './matcher.ts'
+import { literalAlternatives } from './regexp-fast-path.ts'
 
 /** Limits for the work that a client can cause. Matchers beyond them prove nothing, and can only narrow the silence. */
 const maxExamined = { matchersOfLabel: 4, characters: 4096, regexpSize: 200, valuesForRegexp: 100 }

@@ -168,13 +168,11 @@ export async function readActivity(
   }
 
   /**
-   * Returns the firing of each alert that a message lists as firing. That is not always the state at its time: a retry
+   * Returns the firing of an alert if a message lists it as firing. That is not always the state at its time: a retry
    * at 10:03 still has `DiskFull` as firing, although it has resolved at 10:02.
    */
-  function firingsOf({ ended }: ScannedEntry): (labels: LabelSet) => Firing | undefined {
-    const resolved = new Set(ended)
-    return ({ fingerprint }) =>
-      resolved.has(fingerprint) ? undefined : (open.get(fingerprint) ?? (ended && ends.get(fingerprint)?.firing))
+  function firingIn({ ended }: ScannedEntry, { fingerprint }: LabelSet): Firing | undefined {
+    return ended?.has(fingerprint) ? undefined : (open.get(fingerprint) ?? (ended && ends.get(fingerprint)?.firing))
   }
 
   function tellEnd(message: Message, labels: LabelSet): void {
@@ -187,13 +185,12 @@ export async function readActivity(
     const { at, alerts, receiver, integration, groupKey } = entry
     const isSelected = selects(entry)
     const message = { at, receiver, path: pathOfKey(groupKey), isSelected }
-    const firingOf = firingsOf(entry)
     const firing: LabelSet[] = []
     const added: LabelSet[] = []
     const ended: LabelSet[] = []
     const targets: Target[] = []
     for (const labels of alerts) {
-      const known = firingOf(labels)?.targets
+      const known = firingIn(entry, labels)?.targets
       if (known === undefined) {
         ended.push(labels)
         tellEnd(message, labels)
@@ -236,13 +233,12 @@ export async function readActivity(
   function withhold(entry: ScannedEntry): void {
     const { at, kind, alerts, receiver, groupKey, details } = entry
     const message = { at, receiver, path: pathOfKey(groupKey) }
-    const firingOf = firingsOf(entry)
     const isOfRoot = groupKey.startsWith(`${config.route.key}:`)
     // Of these entries, only that of a receiver without integrations has its details.
     const isDiscarded = details !== ''
     if (kind === 'notification held') selects({ ...entry, isHeld: true })
     for (const labels of alerts) {
-      const firing = firingOf(labels)
+      const firing = firingIn(entry, labels)
       if (firing && !isOfRoot) firing.routing ??= 'taken'
       else if (firing && isDiscarded) firing.routing = 'lost'
       if (isDiscarded) continue

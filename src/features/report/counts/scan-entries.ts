@@ -19,7 +19,7 @@ export interface ScannedEntry {
   readonly receiver: string
   readonly integration: string
   /** Of a notification: the fingerprints of its resolved alerts. Undefined if the entry does not say. */
-  readonly ended: readonly string[] | undefined
+  readonly ended: ReadonlySet<string> | undefined
   /** See `ScannedColumns.details`. */
   readonly details: string
 }
@@ -60,7 +60,7 @@ export async function scanEntries(
         groupKey: groupKeys.get(group[index] ?? 0) ?? '',
         receiver: receiver[index] ?? '',
         integration: integration[index] ?? '',
-        ended: ended[index] ?? undefined,
+        ended: ended[index] ? new Set(ended[index]) : undefined,
         details: details[index] ?? '',
       })
     }

@@ -113,13 +113,10 @@ export class Tally implements ActivityListener {
     }
     // A notice, such as the reminder of a shift, is no alert that could be noise.
     if (at < from - (to - from) || isLater || path.kind === 'notice' || !isSelected) return
-    const { heartbeats = [], alerts = [] } = Object.groupBy(
-      notification.alerts.filter((labels) => matchAll(matchers, labels)),
-      (labels) => (this.#isHeartbeat(labels) ? 'heartbeats' : 'alerts'),
-    )
-    for (const name of new Set(isPrevious ? [] : heartbeats.map((labels) => labels.get(alertNameLabel))))
-      this.heartbeats.set(name, (this.heartbeats.get(name) ?? 0) + 1)
-    if (alerts.length === 0 && matchers.length + heartbeats.length > 0) return
+    const matching = notification.alerts.filter((labels) => matchAll(matchers, labels))
+    const alerts = matching.filter((labels) => !this.#isHeartbeat(labels))
+    if (alerts.length < matching.length && !isPrevious) this.#addHeartbeats(matching)
+    if (alerts.length === 0 && matchers.length + matching.length > 0) return
     const isEscalation = isFiring && path.step !== undefined
     const counted = { at, isCall, isPrevious, isEscalation, hour: this.calendar.hourOf(at) }
     this.calendar.add(at)
@@ -190,6 +187,11 @@ export class Tally implements ActivityListener {
     }
   }
 
+  #addHeartbeats(alerts: readonly LabelSet[]): void {
+    const names = alerts.filter((labels) => this.#isHeartbeat(labels)).map((labels) => labels.get(alertNameLabel))
+    for (const name of new Set(names)) this.heartbeats.set(name, (this.heartbeats.get(name) ?? 0) + 1)
+  }
+
   #addUnreached(firing: Readonly<Firing>, silences: readonly Period[]): void {
     const { config, receiver = config.route.receiver } = this.#options
     const { labels, from, to, targets, routing } = firing
@@ -216,7 +218,9 @@ export class Tally implements ActivityListener {
   }
 
   #rowsOfAll(alerts: readonly LabelSet[]): ReadonlySet<Counts> {
-    return new Set(alerts.flatMap((labels) => this.#rowsOf(labels)))
+    const rows = new Set<Counts>()
+    for (const labels of alerts) for (const row of this.#rowsOf(labels)) rows.add(row)
+    return rows
   }
 
   #alert(labels: LabelSet): AlertRow {

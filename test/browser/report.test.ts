@@ -78,7 +78,7 @@ receivers: [{ name: nobody }, { name: hook, webhook_configs: [{ url: '${sink.url
   await page.getByLabel('Rows').selectOption({ label: 'By team' })
   const rows = page.getByRole('table', { name: 'By team' }).getByRole('row')
   await expect.poll(() => rows.count()).toBe(4)
-  expect(await rows.filter({ hasText: 'web' }).innerText()).toMatch(/^web\s+1\s+1\s+1\s/)
+  expect(await rows.filter({ hasText: 'web' }).innerText()).toMatch(/^web\s+1\s+0\s+1\s+1\s/)
   expect(await seriousFaults(page)).toEqual([])
   await page.getByLabel('Time', { exact: true }).selectOption({ label: 'Last month' })
   await page.getByText(/^\w+ 1\s–\s(?:2[89]|3[01]), \d+\. The history has nothing before/).waitFor()

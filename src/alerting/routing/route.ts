@@ -23,6 +23,8 @@ export interface Route extends ConfigOrigin {
    */
   readonly key: string
   readonly receiver: string
+  /** True for the root, and for a route that inherits its receiver from the root. */
+  readonly hasRootReceiver?: boolean
   readonly groupBy: readonly string[]
   readonly groupByAll: boolean
   readonly groupWait: Duration
@@ -50,7 +52,15 @@ export interface Route extends ConfigOrigin {
 
 type Inherited = Pick<
   Route,
-  'receiver' | 'groupBy' | 'groupByAll' | 'groupWait' | 'groupInterval' | 'repeatInterval' | 'escalate' | 'labels'
+  | 'receiver'
+  | 'hasRootReceiver'
+  | 'groupBy'
+  | 'groupByAll'
+  | 'groupWait'
+  | 'groupInterval'
+  | 'repeatInterval'
+  | 'escalate'
+  | 'labels'
 > &
   Pick<RouteConfig, 'notifyResolvedWhenMuted'>
 
@@ -90,6 +100,7 @@ export function buildRoute(
     const text = formatMatchers(matchers)
     const inherited: Inherited = {
       receiver: config.receiver || from.receiver,
+      hasRootReceiver: parent === undefined || (!config.receiver && from.hasRootReceiver === true),
       ...grouping(config, from),
       groupWait: config.groupWait ?? from.groupWait,
       groupInterval: config.groupInterval ?? from.groupInterval,

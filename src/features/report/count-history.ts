@@ -34,7 +34,7 @@ export async function countHistory(source: ReportSource, query: ReportQuery): Pr
   ]
   const tally = new Tally({ ...query, historyStart, config: source.config })
   const selection = { ...query, selects: receiverFilter(source.config, query.receiver) }
-  await readActivity(source, selection, tally)
+  await readActivity(source, { ...selection, isUnroutedGroup: (key) => tally.unrouted.isUnroutedGroup(key) }, tally)
   const rows = Array.from(tally.alerts, ([alertname, row]) => ({
     alertname,
     row,

@@ -6,7 +6,7 @@ import { WireUnrouted } from '../simulation/schema.ts'
 
 export const WireReportCounts = w.component('ReportCounts', 'A notification with several alert names counts for each of them, and once in the total.', {
   pages: w.about(w.number, 'How often a receiver was told of a new firing alert, by however many integrations.'),
-  escalatedPages: w.about(w.number, 'The pages after which a later step was notified before anyone answered.'),
+  escalatedPages: w.about(w.number, 'The pages after which a later step was notified, also because an answer has run out.'),
   answeredPages: w.about(w.number, 'The pages that were acknowledged or silenced before they escalated, and before the next member of the rota was paged.'),
   notifications: w.number,
   previous: w.optional(w.number, 'The notifications of the period before. Absent unless the history covers that period.'),

@@ -78,8 +78,9 @@ export const WireUnrouted = w.component(
       w.list(
         w.object({
           alertname: w.text,
-          labels: w.about(w.map(w.text), "Those that the root's routes look at. A label that the alerts lack is empty."),
+          labels: w.about(w.map(w.text), 'Those that the routes look at which did not take them. A label that the alerts lack is empty.'),
           count: w.number,
+          firings: w.about(w.number, 'How many times they fired.'),
           lastAt: w.about(w.time, 'When the last of them began to fire.'),
         }),
       ),

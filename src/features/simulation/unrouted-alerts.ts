@@ -1,8 +1,8 @@
-// Collects the alerts that no route has taken, for the report and for simulations. Such an alert stays with the root
-// route, and is lost if that has no integrations, as when a rule has `team="serach"`.
+// Collects the alerts that no route has taken, for the report and for simulations. Such an alert gets the root
+// route's receiver, and is lost if that has no integrations, as when a rule has `team="serach"`.
 
 import type { Config } from '../../alerting/config/config.ts'
-import { matchRoutes } from '../../alerting/routing/route.ts'
+import { matchRoutes, type Route, walkRoutes } from '../../alerting/routing/route.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { isHeartbeatName } from '../../model/heartbeat-name.ts'
 import { alertNameLabel, type LabelSet } from '../../model/labels/label-set.ts'
@@ -16,45 +16,66 @@ const maxGroups = 100
 /** With hundreds of routes, a list of all the labels that an alert lacks would hide the one that it has. */
 const maxMissingLabels = 5
 
-/** Alerts with one name, between which the root's routes see no difference. */
+/** Alerts with one name, between which the routes see no difference. */
 interface Group {
   readonly first: LabelSet
+  readonly names: readonly string[]
   readonly fingerprints: Set<string>
+  firings: number
   lastAt: Instant
 }
 
 export class UnroutedAlerts {
   readonly #config: Config
   readonly #isRootEmpty: boolean
-  /** The labels in the matchers of the root's routes, the most used first. */
-  readonly #names: readonly string[]
+  /**
+   * The root, and the routes that only pass alerts on to their children and name no receiver. Each has the labels in
+   * its own and its children's matchers, the most used first.
+   */
+  readonly #junctions = new Map<Route, readonly string[]>()
+  readonly #junctionKeys: ReadonlySet<string>
   readonly #groups = new Map<string, Group>()
 
   constructor(config: Config) {
-    const { route, receivers, rotas } = config
+    const { route: root, receivers, rotas } = config
     this.#config = config
     this.#isRootEmpty =
-      !rotas.has(route.receiver) && !receivers.find(({ name }) => name === route.receiver)?.integrations.length
-    const uses = Map.groupBy(
-      route.routes.flatMap(({ matchers }) => matchers),
-      ({ name }) => name,
-    )
-    uses.delete(alertNameLabel)
-    this.#names = [...uses].sort(([, a], [, b]) => b.length - a.length).map(([name]) => name)
+      !rotas.has(root.receiver) && !receivers.find(({ name }) => name === root.receiver)?.integrations.length
+    for (const route of walkRoutes(root))
+      if (route === root || (route.hasRootReceiver && route.routes.length > 0))
+        this.#junctions.set(route, labelsOf(route))
+    this.#junctionKeys = new Set(this.#junctions.keys().map(({ key }) => key))
   }
 
   /** Whether the configuration loses an alert. A route that takes it to a receiver without integrations means to. */
   hasNoRoute(labels: LabelSet): boolean {
-    const { route } = this.#config
-    return this.#isRootEmpty && matchRoutes(route, labels)[0] === route
+    return this.#isRootEmpty && matchRoutes(this.#config.route, labels).every((route) => this.#junctions.has(route))
   }
 
-  /** Ignores heartbeats and severities below warning, which many configurations leave to the root on purpose. */
+  /** Whether a group has the alerts that no route took. Its key is that of its route, a colon, and its labels. */
+  isUnroutedGroup(groupKey: string): boolean {
+    return groupKey.matchAll(/(?<=\}):\{/g).some(({ index }) => this.#junctionKeys.has(groupKey.slice(0, index)))
+  }
+
+  /**
+   * Call this for each firing. Ignores heartbeats and severities below warning, which many configurations leave to the
+   * root on purpose.
+   */
   add(labels: LabelSet, at: Instant): void {
     if (severityOf(labels) === 'info' || isHeartbeat(this.#config, labels)) return
-    const key = labels.valueKey([alertNameLabel, ...this.#names])
-    const group = this.#groups.get(key) ?? { first: labels, fingerprints: new Set<string>(), lastAt: at }
+    const { route: root } = this.#config
+    const junction = matchRoutes(root, labels).find((route) => this.#junctions.has(route)) ?? root
+    const names = this.#junctions.get(junction) ?? []
+    const key = `${junction.index} ${labels.valueKey([alertNameLabel, ...names])}`
+    const group = this.#groups.get(key) ?? {
+      first: labels,
+      names,
+      fingerprints: new Set<string>(),
+      firings: 0,
+      lastAt: at,
+    }
     group.fingerprints.add(labels.fingerprint)
+    group.firings++
     group.lastAt = Math.max(group.lastAt, at)
     this.#groups.set(key, group)
   }
@@ -64,18 +85,26 @@ export class UnroutedAlerts {
     groups.sort((a, b) => severityRank(a.first) - severityRank(b.first) || b.lastAt - a.lastAt)
     return {
       count: groups.reduce((sum, { fingerprints }) => sum + fingerprints.size, 0),
-      groups: groups.slice(0, maxGroups).map(({ first, fingerprints, lastAt }) => ({
+      groups: groups.slice(0, maxGroups).map(({ first, names, fingerprints, firings, lastAt }) => ({
         alertname: first.get(alertNameLabel),
         labels: Object.fromEntries(
-          this.#names.flatMap((name, rank) =>
-            rank < maxMissingLabels || first.has(name) ? [[name, first.get(name)]] : [],
-          ),
+          names.flatMap((name, rank) => (rank < maxMissingLabels || first.has(name) ? [[name, first.get(name)]] : [])),
         ),
         count: fingerprints.size,
+        firings,
         lastAt: isoTime(lastAt),
       })),
     }
   }
+}
+
+function labelsOf(route: Route): readonly string[] {
+  const uses = Map.groupBy(
+    [route, ...route.routes].flatMap(({ matchers }) => matchers),
+    ({ name }) => name,
+  )
+  uses.delete(alertNameLabel)
+  return [...uses].sort(([, a], [, b]) => b.length - a.length).map(([name]) => name)
 }
 
 /** Whether an alert is meant to fire always, by its name or by the configuration. */

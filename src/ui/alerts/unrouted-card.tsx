@@ -24,10 +24,10 @@ export function UnroutedCard({ title, unrouted: { count, groups }, linkOf }: Unr
   return (
     <TitledCard
       title={title}
-      note={t`No route matches these labels, and the root route has no integrations.`}
+      note={t`No route with a receiver matches these labels, and the root route has no integrations.`}
       severity="critical"
     >
-      {rows.map(({ alertname, labels, count, lastAt }) => (
+      {rows.map(({ alertname, labels, count, firings, lastAt }) => (
         <p key={JSON.stringify([alertname, labels])} className={cardRow}>
           <strong>{withBreaks(alertname) || t`Unnamed alert`}</strong>{' '}
           <LabelTags
@@ -39,7 +39,7 @@ export function UnroutedCard({ title, unrouted: { count, groups }, linkOf }: Unr
             }))}
           />{' '}
           <span className="quiet">
-            {alertCountText(count)} · <ShortTime at={lastAt} />
+            {alertCountText(count)} · {t`Firings: ${firings}`} · <ShortTime at={lastAt} />
           </span>{' '}
           {linkOf?.({ alertname, ...labels })}
         </p>

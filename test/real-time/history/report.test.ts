@@ -2,6 +2,9 @@
 // what it announces.
 // @module-tag prometheus
 
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { setTimeout } from 'node:timers/promises'
 import { test } from 'vitest'
 import type { WireReport } from '../../../src/features/report/schema.ts'
@@ -142,4 +145,14 @@ test.concurrent('the command takes dates and a label, and says what its CSV lack
   })
   const { from, to } = JSON.parse((await report('--from=2025-12-01', '--to=2026-01-01', '--output=json')).stdout)
   expect([new Date(from), new Date(to)]).toEqual([new Date(2025, 11, 1), new Date(2026, 0, 1)])
+})
+
+test.concurrent('the command exports nothing from a server that ignores its period', async ({ expect }) => {
+  await using older = createServer((_, response) => response.end('{"alerts":[],"total":{"notifications":0}}'))
+  await once(older.listen(0, '127.0.0.1'), 'listening')
+  const url = `http://127.0.0.1:${(older.address() as AddressInfo).port}`
+  expect(await runCommand(['report', `--alertmanager.url=${url}`, '--from=2025-12-01', '--csv'])).toMatchObject({
+    stdout: '',
+    stderr: expect.stringContaining('the server is older than this command'),
+  })
 })

@@ -158,10 +158,11 @@ function pagesIn(played: Played) {
       const escalatedAt = first((each) => each.raised.includes(alert) && stepOf(each.receiver) > stepOf(receiver))
       const relievedAt = first((each) => each.alerts.includes(alert) && stepOf(each.receiver) === stepOf(receiver))
       const answeredAt = next(played.answers)
-      const hasEscalated = escalatedAt !== undefined && escalatedAt < answeredAt
+      const isMissed = escalatedAt !== undefined && escalatedAt < answeredAt
+      const hasEscalated = isMissed || (escalatedAt ?? never) < (relievedAt ?? never)
       const isInTime = answeredAt < Math.min(escalatedAt ?? end, relievedAt ?? end)
       const wait = acknowledged.includes(alert) ? 0 : isInTime ? answeredAt - at : never
-      return { alert, hasEscalated, wait }
+      return { alert, isMissed, hasEscalated, wait }
     })
     return alerts.length === 0 ? [] : [{ at, receiver, outcomes }]
   })
@@ -179,7 +180,7 @@ test.each([1, 2, 3])('five weeks with the seed %i', async (seed) => {
       .map(({ receiver, outcomes }) => outcomes.filter(({ alert }) => has(alert, receiver)))
       .filter(({ length }) => length > 0)
     const waits = own
-      .filter((outcomes) => !outcomes.some(({ hasEscalated }) => hasEscalated))
+      .filter((outcomes) => !outcomes.some(({ isMissed }) => isMissed))
       .map((outcomes) => Math.min(...outcomes.map(({ wait }) => wait)))
       .filter(Number.isFinite)
       .sort((a, b) => a - b)

@@ -70,9 +70,18 @@ test("an ignored page has escalated, and the answer is the backup's", async () =
   expect(rowsOf(report)).toEqual({ ana: [1, 1, 0, undefined], backup: [1, 0, 1, 9] })
   expect(report.receivers.map(({ answered, acknowledged }) => answered + acknowledged)).toEqual([0, 2])
   expect(formatReport(report, String)).toMatch(
-    /Escalated +Median +Answered in time\nana +1 .* 1 +\w+ +0 %\nbackup +1 .* 0 +\w+ +100 % in 9s/,
+    /Escalated +Duration +Answered in time\nana +1 .* 1 +\w+ +0 %\nbackup +1 .* 0 +\w+ +100 % in 9s/,
   )
   expect(rowsOf(await reportOf(server, 'receiver=duty'))).toEqual({ ana: [1, 1, 0, undefined] })
+})
+
+test('a page that escalates after its silence has run out was answered, and has escalated', async () => {
+  await using server = await withScriptedServices(escalating(), {})
+  await server.fire('AlertDisk')
+  await server.until(40)
+  await server.silence('AlertDisk', 600)
+  await server.until(1500)
+  expect(rowsOf(await reportOf(server))).toEqual({ ana: [1, 1, 1, 10], backup: [1, 0, 0, undefined] })
 })
 
 test('a page in a digest escalates too, and its answer counts from the digest', async () => {

@@ -36,14 +36,25 @@ test('a mistyped team is listed with the labels that the routes look at, the mos
   await server.until(600)
   const text = formatReport(await reportOf(server), String)
   expect(text).toContain(`
-3 alerts reached no one: no route matched, and the root route has no integrations.
-  AlertSlow (team="serach", no env): 2 alerts, the last at 2026-01-05T12:00:00.000Z
+3 alerts reached no one: no route with a receiver matched, and the root route has no integrations.
+  AlertSlow (team="serach", no env): 2 alerts fired 2 times, last at 2026-01-05T12:00:00.000Z
   AlertOrphan (no team, no env): at 2026-01-05T12:01:00.000Z
 
 `)
   expect(text).not.toContain('No findings')
   expect((await reportOf(server, 'filter=pod=a')).unrouted.count).toBe(1)
   expect((await reportOf(server, 'receiver=pager')).unrouted.count).toBe(0)
+})
+
+test.each([
+  ['names no receiver', {}, [{ labels: { team: 'db', severity: 'critcal' }, count: 1, firings: 1 }]],
+  ['discards the rest on purpose', { receiver: 'nobody' }, []],
+])("a mistyped severity below a team's route that %s", async (_, own, groups) => {
+  const team = { ...own, matchers: ['team=db'], routes: [{ matchers: ['severity=critical'], receiver: 'pager' }] }
+  await using server = await withScriptedServices(configuration([search, team]), {})
+  await server.fire('AlertSlow', { team: 'db', severity: 'critcal' })
+  await server.until(600)
+  expect((await reportOf(server)).unrouted.groups).toMatchObject(groups)
 })
 
 test.each(['pager', 'duty'])('a root route with the receiver %s loses nothing', async (receiver) => {

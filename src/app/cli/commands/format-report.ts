@@ -31,12 +31,21 @@ const maxAlerts = 20
 const maxValues = 100
 const maxExamples = 3
 
-const countHeader = ['Pages', 'Sent', 'Before', 'Wake-ups', 'Weekend', 'Escalated', 'Median']
+const countHeader = ['Pages', 'Sent', 'Before', 'Wake-ups', 'Weekend', 'Escalated', 'Duration']
 
 const alertHeader = ['Caused', ...countHeader, 'Answered']
 
 /** The columns that a narrow terminal does without, in this order. */
-const minorColumns = ['Weekend', 'Caused', 'Before', 'Median', 'Escalated', 'Answered', 'Wake-ups', 'Answered in time']
+const minorColumns = [
+  'Weekend',
+  'Caused',
+  'Before',
+  'Duration',
+  'Escalated',
+  'Answered',
+  'Wake-ups',
+  'Answered in time',
+]
 
 const gapTexts = {
   'no history': 'the history does not go back that far',
@@ -101,7 +110,7 @@ export function formatReport(report: WireReport, localTime: LocalTime, screen?: 
     unrouted.count === 0
       ? []
       : [
-          `${counted(unrouted.count, 'alert')} reached no one: no route matched, and the root route has no integrations.`,
+          `${counted(unrouted.count, 'alert')} reached no one: no route with a receiver matched, and the root route has no integrations.`,
           ...unroutedLines(unrouted, localTime),
         ],
     report.failures.flatMap((failures) => failureLines(failures, localTime)),

@@ -2,6 +2,7 @@
 
 import type { WireReport } from '../../../features/report/schema.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
+import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { duration, text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
@@ -14,7 +15,7 @@ export const report = defineCommand({
   name: 'report',
   summary: 'Show which alerts are noisy, what to change, and what that would have saved and cost. Nothing is changed.',
   details: `  tocsin report                                              the last week
-  tocsin report --last=14d --receiver=pager team=db          what one team was paged for
+  tocsin report --last=14d --receiver=pager team=db          what one receiver got for one team
   tocsin report --from=2026-12-01 --to=2027-01-01 --by=team  December, for each team
 
 Dates, nights and weekends follow the local time zone, set by TZ.`,
@@ -51,6 +52,9 @@ Dates, nights and weekends follow the local time zone, set by TZ.`,
         ...filterOf(matchers),
       ])
       .finally(() => showProgress(io, ''))
+    // An older server ignores the period and the label without a word, and has other figures.
+    if (result.total.pages === undefined)
+      throw new CommandLineError('the server is older than this command: upgrade it, or run its own `tocsin report`')
     const missing = result.gaps.find(({ cause }) => cause === 'no history')
     // A spreadsheet has no place for it.
     if (flags.csv && missing) io.stderr(`The history has nothing before ${localTimes(flags)(missing.to)}.\n`)

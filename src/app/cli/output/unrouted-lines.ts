@@ -9,11 +9,11 @@ export function unroutedLines({ count, groups }: WireUnrouted, localTime: (time:
   const listed = groups.slice(0, maxGroups)
   const more = count - listed.reduce((sum, group) => sum + group.count, 0)
   return [
-    ...listed.map(({ alertname, labels, count, lastAt }) => {
+    ...listed.map(({ alertname, labels, count, firings, lastAt }) => {
       const pairs = Object.entries(labels).map(([name, value]) =>
         value === '' ? `no ${name}` : `${name}=${JSON.stringify(value)}`,
       )
-      const when = count === 1 ? 'at' : `${count} alerts, the last at`
+      const when = firings === 1 ? 'at' : `${count === 1 ? '' : `${count} alerts `}fired ${firings} times, last at`
       return `  ${alertname}${pairs.length > 0 ? ` (${pairs.join(', ')})` : ''}: ${when} ${localTime(lastAt)}`
     }),
     ...(more > 0 ? [`  … and ${more} more`] : []),

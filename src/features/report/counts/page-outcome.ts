@@ -13,6 +13,9 @@ export interface Answer {
 
 /** What became of one alert of a page. An answer that came too late is absent. */
 export interface AlertOutcome extends Answer {
+  /** Whether it escalated before anyone answered. */
+  readonly isMissed: boolean
+  /** Also true if an answer has run out, and it then escalated in the same shift. */
   readonly hasEscalated: boolean
 }
 
@@ -34,18 +37,21 @@ export function outcomeOfAlert(
 ): AlertOutcome {
   const { acknowledgedAt, escalatedAt = never, handedOverAt = never } = alert
   const inTime = (at = never): Instant | undefined => (at < Math.min(escalatedAt, handedOverAt) ? at : undefined)
-  const hasEscalated = escalatedAt < never && escalatedAt <= Math.min(acknowledgedAt ?? never, silencedAt ?? never)
+  const isMissed = escalatedAt < never && escalatedAt <= Math.min(acknowledgedAt ?? never, silencedAt ?? never)
   return {
-    hasEscalated,
-    acknowledgedAt: alert.wasAcknowledged && !hasEscalated ? pagedAt : inTime(acknowledgedAt),
+    isMissed,
+    hasEscalated: isMissed || escalatedAt < handedOverAt,
+    acknowledgedAt: alert.wasAcknowledged && !isMissed ? pagedAt : inTime(acknowledgedAt),
     silencedAt: inTime(silencedAt),
   }
 }
 
-/** A page of which one alert has escalated was not answered in time, even if the others were. */
+/** A page of which one alert was missed was not answered in time, even if the others were. */
 export function outcomeOfPage(alerts: readonly AlertOutcome[]): PageOutcome {
-  const hasEscalated = alerts.some((alert) => alert.hasEscalated)
-  return { hasEscalated, answeredAt: hasEscalated ? undefined : firstAnswer(alerts) }
+  return {
+    hasEscalated: alerts.some(({ hasEscalated }) => hasEscalated),
+    answeredAt: alerts.some(({ isMissed }) => isMissed) ? undefined : firstAnswer(alerts),
+  }
 }
 
 /** Returns undefined if there is no answer. */

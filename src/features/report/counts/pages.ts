@@ -85,7 +85,8 @@ export class Pages {
       if (known.recipients.some(({ page }) => page.receiver === receiver && (page.isSelected || !isSelected))) continue
       for (const other of own.rota && own.fallbacks.length === 0 ? known.recipients : [])
         if (isSamePlace(other.place, place)) other.alert.handedOverAt ??= at
-      const alert = { labels, wasAcknowledged: at < known.acknowledgedUntil }
+      // A step is not paged for an acknowledged alert, but a replica may record the end of that after the page.
+      const alert = { labels, wasAcknowledged: place.step === undefined && at < known.acknowledgedUntil }
       page.alerts.push(alert)
       known.recipients = [...known.recipients, { place, page, alert }]
     }

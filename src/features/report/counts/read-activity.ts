@@ -28,8 +28,8 @@ export interface Firing {
    */
   readonly isAlreadyKnown: boolean
   /**
-   * What the routes of its time did, if a flush has held it back or discarded it. `lost` means that it stayed with a
-   * root route without integrations.
+   * What the routes of its time did, if a flush has held it back or discarded it. `lost` means that no route took
+   * it, and the root route had no integrations.
    */
   routing?: 'taken' | 'lost'
   readonly targets: Target[]
@@ -99,7 +99,7 @@ interface End {
  */
 export async function readActivity(
   { config, history, historyStart, current }: ReportSource,
-  query: ReportQuery & { readonly selects: ReceiverFilter },
+  query: ReportQuery & { readonly selects: ReceiverFilter; readonly isUnroutedGroup: (key: string) => boolean },
   listener: ActivityListener,
 ): Promise<void> {
   const { from, to, now, selects } = query
@@ -233,13 +233,13 @@ export async function readActivity(
   function withhold(entry: ScannedEntry): void {
     const { at, kind, alerts, receiver, groupKey, details } = entry
     const message = { at, receiver, path: pathOfKey(groupKey) }
-    const isOfRoot = groupKey.startsWith(`${config.route.key}:`)
+    const isUnrouted = query.isUnroutedGroup(groupKey)
     // Of these entries, only that of a receiver without integrations has its details.
     const isDiscarded = details !== ''
     if (kind === 'notification held') selects({ ...entry, isHeld: true })
     for (const labels of alerts) {
       const firing = firingIn(entry, labels)
-      if (firing && !isOfRoot) firing.routing ??= 'taken'
+      if (firing && !isUnrouted) firing.routing ??= 'taken'
       else if (firing && isDiscarded) firing.routing = 'lost'
       if (isDiscarded) continue
       noticeEnd(labels)

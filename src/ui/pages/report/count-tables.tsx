@@ -87,19 +87,21 @@ function ReceiverTable({ report }: { readonly report: WireReport }) {
   // In a rota's report, a member's row has only what came through that rota.
   const viewOf = (receiver: string) => (chosen && chosen !== receiver ? { search: receiver } : { receiver })
   const title = t`By receiver`
-  const columns = [t`Name`, ...countColumns(), t`Answered in time`, t`Answered after`]
+  const columns = [t`Name`, ...pageColumns(), t`Answered in time`, t`Answered after`, ...countColumns()]
   return (
     <TitledCard
       title={title}
-      note={t`An answer is in time if it comes before the page escalates or the rota hands over.`}
+      note={t`An answer by anyone counts until the page escalates or the rota hands over. A page may also resolve before anyone needs to answer.`}
     >
       <CardTable label={title} columns={columns} hasFigures>
         {report.receivers.map((counts) => (
           <tr key={counts.receiver}>
             <th scope="row">{counts.receiver}</th>
-            <CountCells report={report} counts={counts} view={viewOf(counts.receiver)} />
+            <td>{counts.pages}</td>
+            <td>{counts.escalatedPages}</td>
             <td>{counts.pages === 0 ? '–' : t`${counts.answeredPages} of ${counts.pages}`}</td>
             <td>{age(counts.medianTimeToAnswer)}</td>
+            <CountCells report={report} counts={counts} view={viewOf(counts.receiver)} />
           </tr>
         ))}
       </CardTable>
@@ -116,7 +118,15 @@ interface TableProps {
 }
 
 function Table({ title, more, axis, children }: TableProps) {
-  const columns = [t`Name`, t`Caused`, ...countColumns(), t`Acknowledged`, t`Silenced`, t`Answered after`]
+  const columns = [
+    t`Name`,
+    ...pageColumns(),
+    t`Caused`,
+    ...countColumns(),
+    t`Acknowledged`,
+    t`Silenced`,
+    t`Answered after`,
+  ]
   return (
     <TitledCard title={title} note={more > 0 && t`And ${more} more: use the filter, or the export.`}>
       <CardTable label={title} columns={columns} corner={axis} hasFigures>
@@ -143,6 +153,8 @@ function AlertsRow({ name, children, ...cells }: AlertsRowProps) {
   return (
     <tr>
       <th scope="row">{name}</th>
+      <td>{counts.pages}</td>
+      <td>{counts.escalatedPages}</td>
       <td>{counts.caused}</td>
       <CountCells {...cells} />
       <td>{counts.acknowledged}</td>
@@ -153,23 +165,18 @@ function AlertsRow({ name, children, ...cells }: AlertsRowProps) {
   )
 }
 
+/** These come first, so that a phone shows them. */
+function pageColumns(): readonly string[] {
+  return [t({ message: 'Pages', context: 'how often someone was paged' }), t`Escalated`]
+}
+
 function countColumns(): readonly string[] {
-  return [
-    t({ message: 'Pages', context: 'how often someone was paged' }),
-    t`Sent`,
-    t`Before`,
-    t`Wake-ups`,
-    t`Weekend`,
-    t`Escalated`,
-    t`Firings`,
-    t`Median duration`,
-  ]
+  return [t`Sent`, t`Before`, t`Wake-ups`, t`Weekend`, t`Firings`, t`Median duration`]
 }
 
 function CountCells({ report, counts, view }: CountCellsProps) {
   return (
     <>
-      <td>{counts.pages}</td>
       <td>
         <HistoryLink period={report} view={view}>
           {counts.notifications}
@@ -178,7 +185,6 @@ function CountCells({ report, counts, view }: CountCellsProps) {
       <td>{counts.previous ?? '–'}</td>
       <td>{counts.wakings}</td>
       <td>{counts.weekend}</td>
-      <td>{counts.escalatedPages}</td>
       <td>{counts.firings}</td>
       <td>{age(counts.medianDuration)}</td>
     </>

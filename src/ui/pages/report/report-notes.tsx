@@ -15,7 +15,7 @@ const maxOpenGaps = 3
 export function MethodNotes({ report }: { readonly report: WireReport }) {
   return (
     <div className={`quiet ${classes.notes}`}>
-      <p>{t`A page tells a receiver of a new problem. Its other integrations, reminders and resolutions add no page. It has escalated if a later step was notified before anyone answered.`}</p>
+      <p>{t`A page tells a receiver of a new problem. Its other integrations, reminders and resolutions add no page. It has escalated if a later step was notified.`}</p>
       <p>{t`Savings and trade-offs come from replaying this period with each change. Resolved notifications are included, and nothing here changes your configuration. Each strip shows when the alert fired, with its notifications above.`}</p>
       {report.heartbeats.map(({ alertname, notifications: count }) => (
         <p key={alertname}>{t`Counted separately: ${count} for the heartbeat ${alertname}`}</p>

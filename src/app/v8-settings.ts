@@ -24,6 +24,12 @@ const minGrowth = 8 * mebibyte
 /** Compacting a larger heap could stop the server for more than 100 ms. */
 const maxCompactedHeap = 40 * mebibyte
 
+/**
+ * With its garbage, such a heap can be this large. An ordinary collection, which is much quicker, shows how much of it
+ * is in use.
+ */
+const maxHeapWithGarbage = 72 * mebibyte
+
 /** The server is busy if its event loop is in use for more than this share of the time. */
 const busyUtilization = 0.7
 
@@ -57,13 +63,18 @@ export function applyV8Settings(clock: Clock, limit: number): Timer {
   }
   const utilization = utilizationMeter()
   let compactedTo = 0
+  let maxHeap = maxHeapWithGarbage
   const followLoad = (): void => {
     const use = utilization()
     const { rss, heapUsed } = process.memoryUsage()
     setGrowth(use > busyUtilization ? Math.max(usualGrowth, Math.round((100 * busyGrowth) / heapUsed)) : usualGrowth)
     compactedTo = Math.min(compactedTo, rss)
-    if (use >= maxUtilization || rss < compactedTo + minGrowth || heapUsed > maxCompactedHeap) return
-    collect({ flavor: 'last-resort' })
+    if (use >= maxUtilization || rss < compactedTo + minGrowth || heapUsed > maxHeap) return
+    if (heapUsed > maxCompactedHeap) collect({})
+    const isSmall = getHeapStatistics().used_heap_size <= maxCompactedHeap
+    if (isSmall) collect({ flavor: 'last-resort' })
+    // A heap that is really too large must not be collected in vain again and again.
+    maxHeap = isSmall ? maxHeapWithGarbage : maxCompactedHeap
     compactedTo = rss
   }
   const firstCollection = clock.at(clock.now() + firstCollectionDelay, () => {

@@ -22,7 +22,8 @@ export const measuredDays = { full: [2, retentionDays + 4, 30], short: [2, 3] } 
 
 /** What is measured on each of them. */
 export const dailyMeasures = [
-  { key: 'resident', title: 'resident memory', unit: 'MiB', better: 'less' },
+  { key: 'resident', title: 'resident memory after 20 idle seconds', unit: 'MiB', better: 'less' },
+  { key: 'later', title: 'after 60 idle seconds', unit: 'MiB', better: 'less' },
   { key: 'disk', title: 'data directory', unit: 'MiB', better: 'less' },
   { key: 'start', title: 'from the start until ready', unit: 'ms', better: 'less' },
   { key: 'search', title: 'a search of the history', unit: 'ms', better: 'less' },
@@ -75,6 +76,9 @@ async function measure(
   const times = { search: await timeOf(search), explain: await timeOf(explain) }
   // In a real hour, the history's thread ends, and the server gives memory back.
   await sleep(20_000)
+  const resident = server.memory().resident / mebibyte
+  await sleep(40_000)
+  const later = server.memory().resident / mebibyte
   const { configuration, ...start } = await installation.start()
   const data = dataDirectory('tocsin', (await stage.files(configuration, directory)).path)
   const sizes = readdirSync(data, { recursive: true, encoding: 'utf8' }).map((file) => statSync(join(data, file)).size)
@@ -95,7 +99,8 @@ async function measure(
   return {
     ...times,
     start: startTime,
-    resident: server.memory().resident / mebibyte,
+    resident,
+    later,
     disk: sizes.reduce((sum, size) => sum + size) / mebibyte,
   }
 }

@@ -48,12 +48,13 @@ export class ComingSilences implements Disposable {
   }
 
   /**
-   * Makes `seriesFor` complete for these labels around `at`, until the result is disposed. That takes work only if `at`
-   * is beyond the occurrences that the runner has, which for an hourly schedule last three weeks.
+   * Makes `seriesFor` complete for these labels around `at`, until the result is disposed. That takes work only right
+   * after a start, or if `at` is beyond the runner's occurrences, which for an hourly schedule last three weeks.
    */
   async prepare(labels: LabelSet, at: Instant): Promise<Disposable | RecurrenceProblem> {
-    const { expand, clock } = this.#options
+    const { expand, clock, runner } = this.#options
     await computeSlowMatches(this.#index, { ...this.#options, labelSets: [labels] })
+    for (const { schedule } of this.seriesFor(labels)) await runner.prepare(schedule)
     using added = new DisposableStack()
     for (const series of at > clock.now() ? this.seriesFor(labels) : []) {
       if (series.reaches(at)) continue

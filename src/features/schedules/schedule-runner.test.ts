@@ -8,12 +8,14 @@ import type { SilenceRow } from '../../alerting/silences/silence-row.ts'
 import { SilenceStore } from '../../alerting/silences/silence-store.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
+import { silenceState } from '../../model/silence.ts'
 import { day, hour, minute } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { RecordStore } from '../../platform/records/record-store.ts'
 import { expandRecurrence } from './recurrence/expand-recurrence.ts'
-import { ScheduleRunner } from './schedule-runner.ts'
+import type { Expand } from './recurrence/recurrence.ts'
+import { ScheduleRunner, type ScheduleRunnerOptions } from './schedule-runner.ts'
 import { ScheduleStore } from './schedule-store.ts'
 
 const draft = {
@@ -128,3 +130,62 @@ test('a silence that was extended at an Alertmanager, and has lost its annotatio
   await clock.advance(minute)
   expect(a.silences.list().filter(({ endsAt }) => endsAt.at > clock.now())).toEqual([])
 })
+
+/** Starts an instance with the data of one that has stopped at 12:01, three days later at 13:31. */
+async function restarted({
+  edit,
+  admit = async () => ({}),
+}: { edit?: (row: SilenceRow) => SilenceRow } & Partial<Pick<ScheduleRunnerOptions, 'admit'>> = {}) {
+  const { a, clock: before } = await pair()
+  const clock = new ManualClock(before.now() + 3 * day + 90 * minute)
+  const shared = { clock, bus: new EventBus(), storage: memoryStorage(), scheduler: new FairScheduler(clock) }
+  const records = new RecordStore(shared)
+  const silences = new SilenceStore({ ...shared, retention: day, limits: { maxSilences: 0, maxSilenceSizeBytes: 0 } })
+  const store = new ScheduleStore({ ...shared, records })
+  await replicate(a.records, records)
+  if (edit) await silences.merge([edit([...a.silences.rows.values()][0] as SilenceRow)])
+  let computed = 0
+  const expand: Expand = async (input) => {
+    const expansion = expandRecurrence(input)
+    computed += 'starts' in expansion ? expansion.starts.length : 0
+    return expansion
+  }
+  const runner = new ScheduleRunner({ ...shared, store, silences, admit, expand })
+  await runner.catchingUp()
+  const states = (): readonly string[] =>
+    silences
+      .list()
+      .map((each) => silenceState(each, clock.now()))
+      .sort()
+  return { runner, states, computed }
+}
+
+test('a start waits only for the active window, and the run after it creates the later silences', async () => {
+  const { runner, states, computed } = await restarted()
+  expect([computed, states()]).toEqual([1, ['active']])
+  await runner.run()
+  expect(states()).toEqual(['active', 'pending', 'pending', 'pending'])
+})
+
+test('a start waits for the active window even if an earlier one was postponed beyond it', async () => {
+  const { states } = await restarted({
+    edit({ silence, ...row }) {
+      const startsAt = timestampOf(silence.startsAt.at + 5 * day)
+      const endsAt = timestampOf(startsAt.at + hour)
+      return { ...row, expiresAt: endsAt.at + day, silence: { ...silence, startsAt, endsAt } }
+    },
+  })
+  expect(states()).toContain('active')
+})
+
+test.each([
+  ['allows', {}, ['active', 'pending', 'pending', 'pending']],
+  ['refuses', undefined, []],
+])(
+  'a start waits for all occurrences if the policy needs them, and then %s the schedule',
+  async (_, verdict, expected) => {
+    const refusal = { ok: false, code: 'invalid', message: 'too long' } as const
+    const { states } = await restarted({ admit: async (_, expansion) => (expansion && verdict) || refusal })
+    expect(states()).toEqual(expected)
+  },
+)

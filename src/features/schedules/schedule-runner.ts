@@ -31,6 +31,9 @@ const maxPause: Duration = 2 * minute
 /** How long flushes wait for the silences of schedules. After that, a notification too many is better than none. */
 const catchUpPatience: Duration = 30 * second
 
+/** Flushes also wait for the silences that begin this soon, because the first run may take minutes to reach them. */
+const catchUpLead: Duration = 10 * minute
+
 export interface ScheduleRunnerOptions {
   readonly clock: Clock
   readonly bus: EventBus
@@ -40,8 +43,8 @@ export interface ScheduleRunnerOptions {
   readonly expand: Expand
   /** Returns a promise while this instance catches up with its cluster. Its schedules may be outdated until then. */
   readonly settling?: () => Promise<void> | undefined
-  /** Checks a schedule against the current roles and the current silence policy. */
-  readonly admit: (schedule: Schedule, expansion: Expansion) => Promise<SilenceRefusal | Attribution>
+  /** Checks a schedule against the current roles and the current silence policy. See `admitSchedule`. */
+  readonly admit: (schedule: Schedule, expansion: Expansion | undefined) => Promise<SilenceRefusal | Attribution>
 }
 
 interface CachedExpansion {
@@ -99,6 +102,11 @@ export class ScheduleRunner implements Disposable {
     return result === undefined || 'problem' in result ? undefined : result
   }
 
+  /** Computes the occurrences of a schedule that no run has reached yet, as after a start. Creates no silences. */
+  async prepare(schedule: Schedule): Promise<void> {
+    if (!this.#expansions.has(schedule)) await this.#inTurn(schedule, () => this.#expand(schedule))
+  }
+
   /** Why the schedule lacks a silence that it should have by now. */
   problemOf(schedule: Schedule): string | undefined {
     return this.#problems.get(schedule)
@@ -128,37 +136,67 @@ export class ScheduleRunner implements Disposable {
   }
 
   /**
-   * Silences are created in order, so a schedule with one that is still to begin lacks none. That saves computing most
-   * rules.
+   * Creates only the silences that apply now or very soon. All occurrences take dozens of times as long to compute, so
+   * they are left to the run that follows.
    */
   async #catchUp(): Promise<void> {
-    const { clock, store, silences, scheduler } = this.#options
+    const { clock, store } = this.#options
+    const ahead = await this.#schedulesAhead()
+    const refusals: Promise<readonly Schedule[]>[] = []
+    for (const schedule of store.list().filter(({ id }) => !ahead.has(id))) {
+      if (this.#isClosed) break
+      const expansion = await this.#expandWithinLimits(schedule, clock.now() + catchUpLead)
+      if ('problem' in expansion) continue
+      const starts = dueStarts(expansion, schedule, clock.now())
+      // Not awaited, so that many schedules share one write to the disk.
+      refusals.push(
+        this.#inTurn(schedule, () => this.#createSilences(schedule, starts)).then((error) => (error ? [schedule] : [])),
+      )
+    }
+    // A policy with `max_duration` can judge a schedule only by all of its occurrences.
+    for (const schedule of (await Promise.all(refusals)).flat()) if (!this.#isClosed) await this.#process(schedule)
+  }
+
+  /**
+   * Returns the ids of the schedules with a silence that is still to begin. They lack none, because silences are
+   * created in order. A past window that a user has postponed does not count.
+   */
+  async #schedulesAhead(): Promise<ReadonlySet<string | undefined>> {
+    const { clock, silences, scheduler } = this.#options
     const budget = scheduler.startJob()
     const ahead = new Set<string | undefined>()
     for (const { silence } of silences.rows.values()) {
       if (budget.countItem()) await budget.yield()
-      if (silence.startsAt.at > clock.now()) ahead.add(scheduleOf(silence))
+      const now = clock.now()
+      if (silence.startsAt.at > now && occurrenceStartOf(silence) > now) ahead.add(scheduleOf(silence))
     }
-    for (const schedule of store.list()) if (!ahead.has(schedule.id) && !this.#isClosed) await this.#process(schedule)
+    return ahead
   }
 
   #process(schedule: Schedule): Promise<void> {
-    return this.#queue.run(schedule.id, async () => {
-      if (this.#options.store.get(schedule.id) === schedule)
-        this.#report(schedule, await this.#createSilences(schedule))
+    return this.#inTurn(schedule, async () => {
+      const expansion = await this.#expand(schedule)
+      if ('problem' in expansion) return this.#report(schedule, expansion.problem)
+      const starts = dueStarts(expansion, schedule, this.#options.clock.now())
+      this.#report(schedule, await this.#createSilences(schedule, starts, expansion))
     })
   }
 
+  /** Runs a task after the earlier ones of the schedule, unless this version has been replaced by then. */
+  #inTurn<T>(schedule: Schedule, task: () => Promise<T>): Promise<T | undefined> {
+    return this.#queue.run(schedule.id, async () =>
+      this.#options.store.get(schedule.id) === schedule ? task() : undefined,
+    )
+  }
+
   /** Resolves with the reason if a silence could not be created. */
-  async #createSilences(schedule: Schedule): Promise<string | undefined> {
-    const { clock, store, silences, admit } = this.#options
-    const expansion = await this.#expand(schedule)
-    if ('problem' in expansion) return expansion.problem
-    const missing = dueStarts(expansion, { duration: schedule.recurrence.duration, now: clock.now() })
+  async #createSilences(schedule: Schedule, starts: readonly Instant[], all?: Expansion): Promise<string | undefined> {
+    const { store, silences, admit } = this.#options
+    const missing = starts
       .map((startsAt) => store.occurrence(schedule, startsAt))
       .filter((occurrence) => wantsSilence(occurrence) && !silences.hasExisted(silenceIdOf(occurrence)))
     if (missing.length === 0) return undefined
-    const admitted = await admit(schedule, expansion)
+    const admitted = await admit(schedule, all)
     if ('code' in admitted) return admitted.message
     if (this.#isClosed) return undefined
     const results = await Promise.all(missing.map((occurrence) => silences.add(silenceOf(occurrence), admitted)))
@@ -169,13 +207,16 @@ export class ScheduleRunner implements Disposable {
     const now = this.#options.clock.now()
     const cached = this.#expansions.get(schedule)
     if (cached !== undefined && isFresh(cached, now)) return cached.result
-    const { recurrence } = schedule
-    const expanded = await this.#options.expand({ recurrence, now })
-    // A rule may become too frequent only after the occurrences that were checked when it was saved.
-    const excess = 'problem' in expanded ? undefined : findExcess(expanded, recurrence.duration)
-    const result = excess === undefined ? expanded : { problem: excess }
+    const result = await this.#expandWithinLimits(schedule)
     this.#expansions.set(schedule, { at: now, result })
     return result
+  }
+
+  async #expandWithinLimits({ recurrence }: Schedule, horizon?: Instant): Promise<Expansion | RecurrenceProblem> {
+    const expanded = await this.#options.expand({ recurrence, now: this.#options.clock.now(), horizon })
+    // A rule may become too frequent only after the occurrences that were checked when it was saved.
+    const excess = 'problem' in expanded ? undefined : findExcess(expanded, recurrence.duration)
+    return excess === undefined ? expanded : { problem: excess }
   }
 
   /** Waits with a new version until it was processed, so that alerts stay silenced while a silence is replaced. */
@@ -204,10 +245,7 @@ function isFresh({ at, result }: CachedExpansion, now: Instant): boolean {
   return at <= now && now < at + ('problem' in result ? 10 * minute : day)
 }
 
-function dueStarts(
-  { starts }: Expansion,
-  { duration, now }: { readonly duration: Duration; readonly now: Instant },
-): readonly Instant[] {
+function dueStarts({ starts }: Expansion, { recurrence: { duration } }: Schedule, now: Instant): readonly Instant[] {
   const active = starts.filter((start) => start <= now && now < start + duration)
   const pending = starts.filter((start) => now < start && start <= now + leadTime)
   return [...active, ...pending.slice(0, maxPending)]

@@ -15,7 +15,7 @@ import type { ScheduleStore } from './schedule-store.ts'
 export interface SeriesSources {
   readonly clock: Clock
   readonly store: ScheduleStore
-  readonly runner: Pick<ScheduleRunner, 'expansionOf' | 'problemOf'>
+  readonly runner: Pick<ScheduleRunner, 'expansionOf' | 'problemOf' | 'prepare'>
   readonly silences: Pick<SilenceStore, 'hasExisted'>
 }
 

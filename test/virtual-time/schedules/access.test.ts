@@ -81,3 +81,15 @@ test.each([
   // The silences are written to a real disk.
   await expect.poll(async () => (await read()).next[1].state, { timeout: 20_000 }).toBe('pending')
 })
+
+test('a start within a window creates no silence if the policy now refuses a later series', async () => {
+  await server.configure({ tocsin: { ...tocsin, silence_policy: [] } })
+  server.clock.step(Date.UTC(2030, 0, 1))
+  await server.restart()
+  const { id } = (await save('dba', { cron: '0 0 1,2,20 * *', duration: '20h' })).json()
+  await server.configure({ tocsin: { ...tocsin, silence_policy: [{ max_duration: '24h' }] } })
+  server.clock.step(Date.UTC(2030, 0, 20, 1))
+  await server.restart()
+  const { problem, next } = (await send('root', `GET /api/tocsin/v1/schedule/${id}`)).json()
+  expect([problem, next[0].state]).toEqual([expect.stringContaining('longer than 1d'), 'planned'])
+})

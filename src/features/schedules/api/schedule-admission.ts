@@ -8,10 +8,11 @@ import type { WebConfigFile } from '../../../api/web/web-config-file.ts'
 import type { Attribution } from '../../../model/events/event.ts'
 import type { Silence } from '../../../model/silence.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
+import { day } from '../../../model/time/instant.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
 import { silenceOf } from '../occurrence.ts'
 import type { Expansion } from '../recurrence/recurrence.ts'
-import { longestSeries } from '../recurrence/recurrence-limits.ts'
+import { longestSeries, searchedYears } from '../recurrence/recurrence-limits.ts'
 import type { Schedule } from '../schedule.ts'
 
 interface AdmissionContext {
@@ -36,15 +37,15 @@ export async function mayChange(previous: Silence, { rights, deps }: AdmissionCo
 
 /**
  * Checks whether someone may create the silences of a schedule. Occurrences that follow each other closely count as one
- * silence.
+ * silence. Without an expansion, the check assumes the longest possible series.
  */
 export async function admitSchedule(
   schedule: Schedule,
-  { expansion, rights, deps }: AdmissionContext & { readonly expansion: Expansion },
+  { expansion, rights, deps }: AdmissionContext & { readonly expansion: Expansion | undefined },
 ): Decision {
   if (rights === undefined) return {}
   const { duration } = schedule.recurrence
-  const series = longestSeries(expansion, duration)
+  const series = expansion ? longestSeries(expansion, duration) : searchedYears * 365 * day + 2 * duration
   // The silence has to begin in the future, because the policy counts only the time that is left.
   const startsAt = Math.max(Math.ceil(deps.clock.now()), schedule.updatedAt) + duration
   const draft = { ...silenceOf({ schedule, startsAt, skip: undefined }), endsAt: timestampOf(startsAt + series) }
@@ -62,7 +63,7 @@ export async function admitSchedule(
 export function savedScheduleAdmission(
   deps: AdmissionDeps,
   file: WebConfigFile | undefined,
-): (schedule: Schedule, expansion: Expansion) => Decision {
+): (schedule: Schedule, expansion: Expansion | undefined) => Decision {
   return async (schedule, expansion) => {
     const rights = file && currentRights(schedule, file)
     if (rights !== undefined && 'refused' in rights) return { ok: false, code: 'forbidden', message: rights.refused }

@@ -14,14 +14,8 @@ import {
   parseZonedTime,
   type TimeSpan,
 } from '../../../model/time/zoned-time.ts'
-import type { Expansion, Recurrence, RecurrenceProblem } from './recurrence.ts'
+import type { Expansion, ExpansionInput, RecurrenceProblem } from './recurrence.ts'
 import { maxOccurrences, searchedYears, tooExpensive } from './recurrence-limits.ts'
-
-/** What to expand, and from when. */
-export interface ExpansionInput {
-  readonly recurrence: Recurrence
-  readonly now: Instant
-}
 
 /** Returns the first occurrences that have not ended at `now`, or what is wrong with the recurrence. */
 export function expandRecurrence(input: ExpansionInput): Expansion | RecurrenceProblem {
@@ -36,7 +30,7 @@ export function expandRecurrence(input: ExpansionInput): Expansion | RecurrenceP
   }
 }
 
-function expand({ recurrence, now }: ExpansionInput): Expansion {
+function expand({ recurrence, now, horizon = now + searchedYears * 365 * day }: ExpansionInput): Expansion {
   const { cron, rrule = '', start = '1970-01-01', until = '9999-01-01', duration } = recurrence
   const zone = Location.parse(recurrence.timeZone)
   const exceptions = recurrence.exceptions.map((text) => readTime('exceptions', text, zone))
@@ -44,7 +38,6 @@ function expand({ recurrence, now }: ExpansionInput): Expansion {
   const anchor = readTime('start', start, zone).first
   const dtstart = parseLocalTime(start, zone)?.first ?? anchor
   const earliest = localTimeOf(anchor, zone) === dtstart ? anchor : firstInstantOf(dtstart, zone)
-  const horizon = now + searchedYears * 365 * day
   const span = {
     first: Math.max(earliest, Math.floor(now) - duration + 1),
     last: Math.min(horizon, readTime('until', until, zone).last),
@@ -101,15 +94,23 @@ function* cronStarts(expression: string, { zone, span }: Search): Generator<Cand
   // If an expression has several times of the day, croner omits those that the clocks skip. In UTC, it lists them all.
   const local = new Cron(expression, { utcOffset: 0, sloppyRanges })
   for (let previous = span.first - 1; previous < span.last; ) {
-    const at = nextRun(zoned, previous)
-    const last = localTimeOf(Math.min(at, span.last), zone)
-    for (let time = nextRun(local, localTimeOf(previous, zone)); time < last; time = nextRun(local, time)) {
+    let time = nextRun(local, localTimeOf(previous, zone))
+    const plain = time - (localTimeOf(previous, zone) - previous)
+    // In a zone, croner is many times slower, which is needed only when the clocks change.
+    const at = haveOneOffset([previous, plain], zone) ? plain : nextRun(zoned, previous)
+    for (const last = localTimeOf(Math.min(at, span.last), zone); time < last; time = nextRun(local, time)) {
       const candidate = candidateAt(time, zone)
       if (candidate.movedFrom !== undefined) yield candidate
     }
     if (at <= span.last) yield { at }
     previous = at
   }
+}
+
+/** Whether a zone has the same offset at all of these times, and a day before and after each. */
+function haveOneOffset(times: readonly Instant[], zone: Location): boolean {
+  const around = times.flatMap((at) => [at - day, at, at + day])
+  return times.every(Number.isFinite) && new Set(around.map((at) => localTimeOf(at, zone) - at)).size === 1
 }
 
 function nextRun(cron: Cron, after: number): number {

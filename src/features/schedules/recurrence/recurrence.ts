@@ -33,8 +33,13 @@ export interface RecurrenceProblem {
   readonly problem: string
 }
 
-/** Runs `expandRecurrence`, which the server does in a worker thread. Never rejects. */
-export type Expand = (input: {
+/** What to expand, and from when. */
+export interface ExpansionInput {
   readonly recurrence: Recurrence
   readonly now: Instant
-}) => Promise<Expansion | RecurrenceProblem>
+  /** Occurrences that begin later are left out. Default: `searchedYears` after `now`. */
+  readonly horizon?: Instant | undefined
+}
+
+/** Runs `expandRecurrence`, which the server does in a worker thread. Never rejects. */
+export type Expand = (input: ExpansionInput) => Promise<Expansion | RecurrenceProblem>

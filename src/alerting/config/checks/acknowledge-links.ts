@@ -32,8 +32,9 @@ const messages: Readonly<Record<string, readonly [option: string, link: string]>
 
 /** Its findings are hints. */
 export function* checkAcknowledgeLinks({ config, decoded, context, now }: CheckedConfig): Generator<Finding> {
+  const receivers = new Map(config.receivers.map((each) => [each.name, each]))
   for (const written of decoded.receivers) {
-    const receiver = config.receivers.find(({ name }) => name === written.name)
+    const receiver = receivers.get(written.name)
     for (const finding of receiver ? missingLinks(receiver, config, now) : [])
       yield { range: context.positionOf(written, 'acknowledge_links').range, ...finding }
   }

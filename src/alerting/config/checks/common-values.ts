@@ -8,6 +8,7 @@ import { type NameRead, namesRead } from '../../../platform/template/names-read.
 import { TemplateError } from '../../../platform/template/template-error.ts'
 import { walkRoutes } from '../../routing/route.ts'
 import type { CheckedConfig } from './config-check.ts'
+import { templateOwners } from './template-owners.ts'
 
 /** The labels in which the alerts of one rule usually differ. */
 const varyingLabels: readonly string[] = [
@@ -29,14 +30,12 @@ const sentence = '271828'
 
 /** Its findings are hints: rules with a fixed summary never show the mistake. */
 export function* checkCommonValues({ decoded, context, config, now }: CheckedConfig): Generator<Finding> {
+  const owners = templateOwners(decoded.receivers, context)
+  const routesByReceiver = Map.groupBy(walkRoutes(config.route), ({ receiver }): string | undefined => receiver)
   for (const node of context.templates) {
     const read = namesRead(node.text, config.templateSet)
-    const owner = decoded.receivers.find((receiver) => {
-      const { start = 0, end = 0 } = context.rangeOf(receiver) ?? {}
-      return start <= node.range.start && node.range.end <= end
-    })
-    const own = [...walkRoutes(config.route)].filter(({ receiver }) => receiver === owner?.name)
-    const routes = (own.length > 0 ? own : [config.route]).filter(({ groupByAll }) => !groupByAll)
+    const own = routesByReceiver.get(owners.get(node)?.name) ?? [config.route]
+    const routes = own.filter(({ groupByAll }) => !groupByAll)
     const varies = ({ field, name }: NameRead): boolean =>
       field.endsWith('Annotations')
         ? !constantAnnotations.test(name)

@@ -1,10 +1,11 @@
 // Warnings about configurations that load, but do not do what their author expects.
 
 import { mkdirSync, readFileSync } from 'node:fs'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { ManualClock } from '../../../../test/support/manual-clock.ts'
 import { type ScratchDirectory, scratchDirectory } from '../../../../test/support/scratch-directory.ts'
 import { summarizeProblem } from '../../../platform/schema/config-error.ts'
+import { DecodeContext } from '../../../platform/schema/decode-context.ts'
 import { loadConfig } from '../load-config.ts'
 
 let scratch: ScratchDirectory
@@ -665,4 +666,19 @@ time_intervals: [{name: night, time_intervals: [{${night}}]}, {name: sunday, tim
     const route = `{matchers: [a=b], active_time_intervals: [o], group_interval: ${interval}, repeat_interval: 48h}`
     expect(await hintsOf(`${base}  routes: [${route}]\n${office}`)).toEqual(hints)
   })
+})
+
+test('the checks of templates look at each receiver a fixed number of times', async () => {
+  using rangeOf = vi.spyOn(DecodeContext.prototype, 'rangeOf')
+  const callsFor = async (count: number): Promise<number> => {
+    const receivers = Array.from(
+      { length: count },
+      (_, index) => `- {name: r${index}, slack_configs: [{api_url: 'http://h', text: '${index} {{ .Status }}'}]}\n`,
+    )
+    const file = await scratch.write('am.yml', `route: {receiver: r0}\nreceivers:\n${receivers.join('')}`)
+    rangeOf.mockClear()
+    await loadConfig(file, { mode: 'fallback', clock: new ManualClock(), purpose: 'check', hasHints: true })
+    return rangeOf.mock.calls.length
+  }
+  expect(await callsFor(100)).toBeLessThanOrEqual(10 * (await callsFor(10)))
 })

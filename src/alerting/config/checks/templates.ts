@@ -7,14 +7,15 @@ import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import type { Range, ScalarNode } from '../../../platform/schema/yaml/yaml-node.ts'
 import { Budget } from '../../../platform/template/budget.ts'
 import { harmlessReason, type TemplateError } from '../../../platform/template/template-error.ts'
-import type { ConfigFile } from '../schema/config-schema.ts'
 import { faultyName, templateHint } from '../template-hints.ts'
 import type { CheckedConfig } from './config-check.ts'
 import { checkHtmlOptions } from './html-options.ts'
+import { templateOwners } from './template-owners.ts'
 import { firstFailure, type Sample, samplesAt } from './template-samples.ts'
 
 export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Finding> {
-  const { context, decoded, config, now } = checked
+  const { context, config, now } = checked
+  const entries = entriesOf(checked)
   const samples = samplesAt(now)
   // The templates that were rendered without an error. They are not rendered again when another receiver has the same
   // template.
@@ -30,7 +31,7 @@ export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Fi
       continue
     }
     const { status, error } = failure
-    if (status === 'resolved' && entryWith(node, decoded, context)?.sendResolved === false) continue
+    if (status === 'resolved' && entries.get(node)?.sendResolved === false) continue
     const reason = withoutPlace(error)
     reasons.push(reason)
     yield {
@@ -62,10 +63,12 @@ export async function* checkUrlTemplates({ context, config, now }: CheckedConfig
 const messageOptions: readonly string[] = ['text', 'message', 'html', 'body']
 
 /** Finds a message that only lists firing alerts, although resolved ones are sent. Its findings are hints. */
-export function* checkEmptyResolved({ context, decoded, config, now }: CheckedConfig): Generator<Finding> {
+export function* checkEmptyResolved(checked: CheckedConfig): Generator<Finding> {
+  const { context, config, now } = checked
+  const entries = entriesOf(checked)
   const samples = samplesAt(now)
   for (const node of context.templates) {
-    const entry = entryWith(node, decoded, context)
+    const entry = entries.get(node)
     if (!entry?.sendResolved || !messageOptions.some((name) => entry[name] === node.text)) continue
     const texts: string[] = []
     firstFailure(samples, ({ data }) => void texts.push(config.templateSet.renderText(node.text, data, now).trim()))
@@ -98,17 +101,10 @@ export function* checkMissingDots({ context, config, now }: CheckedConfig): Gene
   }
 }
 
-/** Returns the options of the integration in which a template stands. */
-function entryWith(
-  { range }: ScalarNode,
-  { receivers }: ConfigFile,
-  context: DecodeContext,
-): Readonly<Record<string, unknown>> | undefined {
-  const entries = receivers.flatMap((receiver) => Object.values(receiver).filter(Array.isArray).flat())
-  return entries.find((each) => {
-    const whole = context.rangeOf(each)
-    return whole !== undefined && whole.start <= range.start && range.end <= whole.end
-  })
+/** Returns for each template the options of the integration in which it stands. */
+function entriesOf({ decoded, context }: CheckedConfig): ReadonlyMap<ScalarNode, Readonly<Record<string, unknown>>> {
+  const entries = decoded.receivers.flatMap((receiver) => Object.values(receiver).filter(Array.isArray).flat())
+  return templateOwners(entries, context)
 }
 
 /** Removes the position from Go's message. Keeps it for an error in a named template that the checked one calls. */

@@ -11,15 +11,16 @@ import { writtenRoutes } from './written-routes.ts'
 export function* checkTimedDiscards(checked: CheckedConfig): Generator<Finding> {
   const { decoded, complete, context } = checked
   // For a part, `complete` is the main file, whose receivers it may use.
-  const receivers = new Map([...complete.receivers, ...decoded.receivers].map((each) => [each.name, canNotify(each)]))
-  if (!receivers.values().some(Boolean)) return
+  const receivers = new Map([...complete.receivers, ...decoded.receivers].map((each) => [each.name, each]))
+  if (!receivers.values().some(canNotify)) return
   const routes = writtenRoutes(checked)
   // `checkShiftGaps` recommends such a route after shifts that continue, to mark the time in which no one is on call.
   const gaps = new Set(
     [...routes.keys()].flatMap(shiftSetsOf).flatMap(([first, ...later]) => (first?.continue ? later : [])),
   )
   for (const [route, { written }] of routes) {
-    if (timingOf(route) === '' || receivers.get(route.receiver) !== false || gaps.has(route)) continue
+    const receiver = receivers.get(route.receiver)
+    if (timingOf(route) === '' || receiver === undefined || canNotify(receiver) || gaps.has(route)) continue
     // It cannot escalate: steps of its own are an error, and inherited ones are ignored.
     if (route.continue || route.routes.length > 0) continue
     const key = route.activeTimeIntervals.length > 0 ? 'active_time_intervals' : 'mute_time_intervals'

@@ -48,6 +48,9 @@ const definitions: ReadonlyMap<string, IntegrationDefinition> = new Map(
   integrations.map((definition) => [definition.key, definition]),
 )
 
+/** The names of their lists in a decoded receiver. The checks of each part look at all receivers of the main file. */
+const sectionNames: ReadonlyMap<string, string> = new Map(integrations.map(({ key }) => [key, camelCase(key)]))
+
 /**
  * Returns the schemas of the lists of integrations: one list for each kind of integration. A null in a list is decoded
  * as undefined, and `finish` reports it.
@@ -141,7 +144,7 @@ function keysBesideRota(receiver: DecodedReceiver): readonly string[] {
 
 /** Returns the entries of a receiver under a key such as `webhook_configs`. */
 export function sectionOf(receiver: DecodedReceiver, key: string): readonly unknown[] {
-  return (receiver[camelCase(key)] as readonly unknown[] | undefined) ?? []
+  return (receiver[sectionNames.get(key) ?? ''] as readonly unknown[] | undefined) ?? []
 }
 
 /** See `ReceiverConfig.passesTo`. */

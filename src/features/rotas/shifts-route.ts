@@ -3,6 +3,7 @@
 import * as v from 'valibot'
 import { invalidRequest, refusal } from '../../api/api-route.ts'
 import { errorResponse } from '../../api/response/api-response.ts'
+import { listResponse } from '../../api/response/record-responses.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { defineRoute, type TocsinRoute, timeParameter } from '../../api/tocsin/tocsin-route.ts'
 import * as w from '../../api/wire.ts'
@@ -71,9 +72,10 @@ export function shiftsRoute({
         if (hasPast) yield* pastShifts(rotas, rota, from).take(maxShifts)
         yield* rotas.shifts(rota, from, assumed).take(maxShifts)
       })
-      const all = await runWithinBudget(listing, scheduler.startJob())
+      const budget = scheduler.startJob()
+      const all = await runWithinBudget(listing, budget)
       const shifts = all.filter((shift) => [undefined, shift.rota, shift.receiver].includes(receiver))
-      if (format !== 'ics') return { json: shifts.map((shift) => wireShift(shift, period, firstRotations)) }
+      if (format !== 'ics') return listResponse(shifts, (shift) => wireShift(shift, period, firstRotations), budget)
       const name = receiver === undefined ? 'On call' : `On call: ${receiver}`
       const body = await calendarOf(shifts, {
         name,
@@ -81,6 +83,7 @@ export function shiftsRoute({
         firstRotations,
         revision: rotas.revision,
         now: clock.now(),
+        budget,
       })
       return { status: 200, body, headers: { 'content-type': 'text/calendar; charset=utf-8' } }
     },

@@ -22,6 +22,7 @@ import type { Problems } from '../model/conditions.ts'
 import type { EventBus, Listeners } from '../model/events/event-bus.ts'
 import type { LabelSet } from '../model/labels/label-set.ts'
 import type { Instant } from '../model/time/instant.ts'
+import type { Chunked } from '../platform/event-loop/chunked.ts'
 import type { Clock } from '../platform/event-loop/clock.ts'
 import type { FairScheduler } from '../platform/event-loop/fair-scheduler.ts'
 import type { RefreshTokens } from '../platform/network/http-client/oauth2/refresh-tokens.ts'
@@ -129,7 +130,12 @@ export interface ExplanationSection {
   /** Computes what the explanation needs, and keeps it until the result is disposed. */
   prepare?(labels: LabelSet, at: Instant): Promise<Disposable | { readonly problem: string }>
   /** @param at now, or a later time */
-  explain(labels: LabelSet, at: Instant): { readonly fields?: object; readonly sentences: readonly string[] }
+  explain(labels: LabelSet, at: Instant): ExplanationAddition | Chunked<ExplanationAddition>
+}
+
+export interface ExplanationAddition {
+  readonly fields?: object
+  readonly sentences: readonly string[]
 }
 
 /** Creates the spans of requests, routing, flushes, stages and attempts. */

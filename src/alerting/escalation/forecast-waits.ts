@@ -3,6 +3,7 @@
 import type { Alert } from '../../model/alert.ts'
 import type { Notification, Renotification } from '../../model/notification.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
+import type { Chunked } from '../../platform/event-loop/chunked.ts'
 import type { GroupWaits } from './group-waits.ts'
 import { planEvaluation } from './plan-evaluation.ts'
 import { type Answer, hasBegunAgain, type Progress } from './progress.ts'
@@ -61,11 +62,12 @@ export class ForecastWaits {
   }
 
   /** Simulates the waits up to `until`, and returns the first extra flush. Undefined if no wait begins again. */
-  nextNewWait(until: Instant): NewWait | undefined {
+  *nextNewWait(until: Instant): Chunked<NewWait | undefined> {
     while (this.#next <= until && Number.isFinite(this.#next) && this.#changes++ < maxChanges) {
       const at = this.#next
       const reasons = this.#observe(at)
       if (reasons.length > 0) return { at, reasons }
+      yield 'long'
     }
     return undefined
   }
@@ -76,12 +78,13 @@ export class ForecastWaits {
   }
 
   /** Simulates the waits until one begins, for the first time or again, and returns that time. */
-  nextStart(): Instant {
+  *nextStart(): Chunked<Instant> {
     const countBegun = (): number => [...this.#progress.values()].filter(Boolean).length
     const begun = countBegun()
     while (Number.isFinite(this.#next) && this.#changes++ < maxChanges) {
       const at = this.#next
       if (this.#observe(at).length > 0 || countBegun() > begun) return at
+      yield 'long'
     }
     return this.#next
   }

@@ -8,6 +8,7 @@ import type { Notification, NotificationReason } from '../../model/notification.
 import type { Silence } from '../../model/silence.ts'
 import { hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import { type Chunked, mapChunked } from '../../platform/event-loop/chunked.ts'
 import type { AlertRules } from '../config/alert-rules.ts'
 import type { GroupHandle } from '../delivery/delivery-layer.ts'
 import type { DeliveryStatus } from '../delivery/delivery-status.ts'
@@ -20,7 +21,7 @@ import type { Suppression } from '../pipeline/pipeline.ts'
 import { endOfMuting } from '../pipeline/time-intervals.ts'
 import { groupLabelsFor, matchRoutes, type Route } from '../routing/route.ts'
 import { type RouteTrace, traceRoutes } from '../routing/trace-routes.ts'
-import { type Flushes, type Forecast, Forecaster, firstFlushFrom } from './forecast.ts'
+import { type Flushes, type Forecast, Forecaster, firstFlushFrom, nextMessage } from './forecast.ts'
 import { flushesOf } from './group-forecast.ts'
 import { type MissedInhibition, missedInhibitions } from './missed-inhibitions.ts'
 
@@ -119,13 +120,15 @@ const maxMessages = 100
  * Explains what happens to an alert, which need not exist, if all alerts that fire now keep firing.
  * @param at now, or a later time
  */
-export function explainAlert(labels: LabelSet, at: Instant, context: FlushContext): AlertExplanation {
+export function* explainAlert(labels: LabelSet, at: Instant, context: FlushContext): Chunked<AlertExplanation> {
   const { route: root } = context.generation.config
   const now = Math.min(at, context.clock.now())
   const alert = context.alerts.get(labels.fingerprint) ?? hypotheticalAlert(labels, now)
   return {
     routes: traceRoutes(root, alert.labels),
-    groups: matchRoutes(root, alert.labels).map((route) => explainGroup(alert, route, { ...context, now, at })),
+    groups: yield* mapChunked(matchRoutes(root, alert.labels), (route) =>
+      explainGroup(alert, route, { ...context, now, at }),
+    ),
     missedInhibitions: missedInhibitions(alert.labels, at, context),
   }
 }
@@ -143,7 +146,7 @@ export function hypotheticalAlert(labels: LabelSet, now: Instant): Alert {
   }
 }
 
-function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): ExplainedGroup {
+function* explainGroup(alert: Alert, route: Route, sources: ExplanationSources): Chunked<ExplainedGroup> {
   const { generation, escalator, now, at } = sources
   const { fingerprint } = alert.labels
   const group = generation.dispatcher.findGroup(route, alert.labels)
@@ -164,8 +167,6 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
   const escalating = group && escalator.of(group)
   // At a later time, what stops a step may be over. `forecastSteps` knows when the step follows then.
   const steps = (grouped && escalating?.stepsFor(grouped).filter(({ stoppedBy }) => !stoppedBy || at === now)) ?? []
-  // When a wait begins, the steps may be paged again, with other alerts than now. The forecast does not follow that.
-  const restartsAt = flushes && steps.length > 0 ? new Forecaster(snapshot, flushes, sources).nextStartOfWait() : 0
   const alone = snapshotOf({ route, key, labels, alerts: [subject] }, now)
   const hasEnded = isResolvedAt(subject, now)
   const wasFlushed = grouped !== undefined && group?.isUnprocessed(fingerprint) === false
@@ -184,14 +185,21 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
     wasFlushed,
     suppressions,
     delivery: deliveryAt(judgedAt, { alone, route, suppressions }, sources),
-    destinations: explain({
+    destinations: yield* explain({
       snapshot,
       handle: group,
       flushes,
       addressedAt: grouped ? Math.max(at, (group?.timer.flushes === 0 && flushes?.first) || at) : joinsAt,
     }),
-    steps: steps.flatMap(({ snapshot, handle, dueAt, stoppedBy }) =>
-      explain({
+    steps: yield* explainSteps(),
+  }
+
+  function* explainSteps(): Chunked<readonly ExplainedDestination[]> {
+    // When a wait begins, the steps may be paged again, with other alerts than now. The forecast does not follow that.
+    const restartsAt =
+      flushes && steps.length > 0 ? yield* new Forecaster(snapshot, flushes, sources).nextStartOfWait() : 0
+    const explained = yield* mapChunked(steps, function* ({ snapshot, handle, dueAt, stoppedBy }) {
+      const destinations = yield* explain({
         snapshot,
         handle,
         addressedAt: dueAt ?? at,
@@ -202,9 +210,9 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
           until: Math.max(restartsAt, (dueAt ?? 0) + 1),
         },
       })
-        .slice(0, 1)
-        .map((destination) => ({ ...destination, dueAt, stoppedBy })),
-    ),
+      return destinations.slice(0, 1).map((destination) => ({ ...destination, dueAt, stoppedBy }))
+    })
+    return explained.flat()
   }
 }
 
@@ -263,49 +271,55 @@ interface Subject {
   readonly addressedAt: Instant
 }
 
-function explainDestinations(
+function* explainDestinations(
   { snapshot, handle, flushes, addressedAt }: Subject,
   about: LabelSet,
   sources: ExplanationSources,
-): readonly ExplainedDestination[] {
+): Chunked<readonly ExplainedDestination[]> {
   const { deliveries, acknowledgements, openIncidents, rotas, at } = sources
   const { notification: passed } = previewStages(snapshot, { at }, sources)
   const duty = rotas.dutyAt(snapshot.receiver, addressedAt)
   const forecaster = flushes && new Forecaster(snapshot, { ...flushes, duty }, sources)
   const isForeseeable = at === sources.now || at <= sources.expectedSilences.completeUntil(about)
-  return deliveries.rotaDelivery
-    .destinationsOf(duty ? { ...snapshot, now: addressedAt } : snapshot, handle)
-    .map(({ notification: { receiver, groupKey }, dueAt, targets }, index) => ({
+  const destinations = deliveries.rotaDelivery.destinationsOf(
+    duty ? { ...snapshot, now: addressedAt } : snapshot,
+    handle,
+  )
+  const isAcknowledged = acknowledgements.covers(passed)
+  return yield* mapChunked(destinations, function* ({ notification: { receiver, groupKey }, dueAt, targets }, index) {
+    return {
       receiver,
       groupKey,
       dueAt,
       shiftEndsAt: duty?.endsAt,
-      targets: targets.map((target) => {
+      targets: yield* mapChunked(targets, function* (target) {
+        const status = target.deliveryStatusOf(about)
         const update = deliveries.loops.updateFor(passed, target)
         const isClosed = openIncidents.expectedAt(at, { ...snapshot, groupKey }, target).length > 0
         const own = index === 0 ? forecaster : undefined
-        const nearest = own && isForeseeable ? around(at, own, own.flushes(target, about)) : undefined
+        const nearest = own && isForeseeable ? yield* around(at, own, own.flushes(target, about)) : undefined
         return {
           ...target,
-          status: target.deliveryStatusOf(about),
+          status,
           reason: update?.alerts.length ? update.reason : isClosed ? 'all alerts resolved' : undefined,
-          isAcknowledged: acknowledgements.covers(passed),
-          next: own?.next(target, about),
+          isAcknowledged,
+          next: own && (yield* own.next(target, about)),
           // The forecast of a step ends when the escalation restarts, so what it has last may not be the last message.
           around: snapshot.path.step && !nearest?.next ? undefined : nearest,
         }
       }),
-    }))
+    }
+  })
 }
 
-function around(
+function* around(
   at: Instant,
   forecaster: Forecaster,
   messages: ReturnType<Forecaster['flushes']>,
-): ExplainedTarget['around'] {
+): Chunked<ExplainedTarget['around']> {
   let last: Forecast | undefined
   for (let count = 0; count < maxMessages; count++) {
-    const { done, value } = messages.next()
+    const { done, value } = yield* nextMessage(messages)
     if (done) return value === 'cut' ? undefined : { last, next: undefined }
     if (value.at > at) return { last, next: value }
     if (forecaster.isExhaustedBySchedules) break

@@ -4,6 +4,7 @@
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Notification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import type { Chunked } from '../../platform/event-loop/chunked.ts'
 import { firingMessage } from '../delivery/delivery-status.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import type { EscalatingGroup } from '../escalation/escalating-group.ts'
@@ -50,12 +51,12 @@ interface StepState {
 }
 
 /** Returns undefined if the route has no steps. The alert must be firing, and in the group. */
-export function forecastSteps(
+export function* forecastSteps(
   group: Group,
   alert: Alert,
   limits: Limits,
   context: FlushContext,
-): StepForecast | undefined {
+): Chunked<StepForecast | undefined> {
   const escalating = context.escalator.viewOf(group)
   if (escalating === undefined || escalating.steps.length === 0) return undefined
   const flushes = flushesOf(group, context)
@@ -78,6 +79,7 @@ export function forecastSteps(
     before = progress
     knownUntil = to
     if (pages.length > limits.maxPages || forecaster.isExhaustedBySchedules) break
+    yield 'long'
   }
   return { pages, incompleteFrom: knownUntil }
 }

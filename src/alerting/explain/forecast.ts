@@ -10,6 +10,7 @@ import { type Notification, type NotificationReason, withLatestRenotify } from '
 import type { Period } from '../../model/rota.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { TimeSpan } from '../../model/time/zoned-time.ts'
+import type { Chunked, NextStep } from '../../platform/event-loop/chunked.ts'
 import { awaitsFirstAttempt } from '../delivery/delivery-status.ts'
 import type { Recipient } from '../delivery/retries/delivery-loops.ts'
 import { ForecastWaits, type Outlook, type WaitPeriod } from '../escalation/forecast-waits.ts'
@@ -85,6 +86,18 @@ export function firstFlushFrom(time: Instant, { first, phase, interval, handover
   return (regular < never ? handoverIn({ first: time, last: regular }) : undefined) ?? regular
 }
 
+/** Advances `Forecaster.flushes` to its next message, or to its end. */
+export function* nextMessage(
+  messages: ReturnType<Forecaster['flushes']>,
+): Chunked<IteratorResult<Forecast, 'cut' | undefined>> {
+  for (;;) {
+    const step = messages.next()
+    if (step.done) return step
+    if (typeof step.value !== 'string') return { value: step.value }
+    yield step.value
+  }
+}
+
 export class Forecaster {
   readonly #snapshot: Notification
   readonly #flushes: Flushes
@@ -99,7 +112,7 @@ export class Forecaster {
     this.#context = context
   }
 
-  /** Whether a caller that follows many messages should stop, because the simulation blocks the event loop. */
+  /** Whether a caller that follows many messages should stop, because the simulation takes too long. */
   get isExhausted(): boolean {
     return this.#results.size * this.#snapshot.alerts.length > maxWork
   }
@@ -117,7 +130,7 @@ export class Forecaster {
    * Returns the first message.
    * @param about only messages with this alert count
    */
-  next(target: Recipient, about?: LabelSet): Forecast | undefined {
+  *next(target: Recipient, about?: LabelSet): Chunked<Forecast | undefined> {
     const { latest, nextAttempt } = target.activity ?? {}
     const isRetried = nextAttempt !== undefined && latest?.alerts.some(({ labels }) => labels.equals(about ?? labels))
     const waiting: Forecast[] = isRetried ? [{ at: nextAttempt, by: 'attempt' }] : []
@@ -125,6 +138,10 @@ export class Forecaster {
       if (isListed && labels.equals(about ?? labels)) waiting.push({ at: dueAt, by: 'digest' })
     let digestAt: Instant | undefined
     for (const forecast of this.flushes(target, about)) {
+      if (typeof forecast === 'string') {
+        yield forecast
+        continue
+      }
       waiting.push(forecast)
       digestAt ??= forecast.at
       // A later flush may be too urgent to be held. Its message then comes before the digest.
@@ -134,10 +151,11 @@ export class Forecaster {
   }
 
   /**
-   * Yields the messages that the coming flushes cause. Returns `cut` if it has given up, as at `maxFlushes`.
+   * Yields the messages that the coming flushes cause, between the steps of a `Chunked` computation. Returns `cut` if
+   * it has given up, as at `maxFlushes`.
    * @param about only messages with this alert count
    */
-  *flushes(target: Recipient, about?: LabelSet): Generator<Forecast, 'cut' | undefined> {
+  *flushes(target: Recipient, about?: LabelSet): Generator<Forecast | NextStep, 'cut' | undefined> {
     let entry = this.#entryOf(target)
     const waits = this.#forecastWaits()
     const dutyStartsAt = this.#flushes.duty?.startsAt ?? 0
@@ -145,7 +163,8 @@ export class Forecaster {
     // An earlier flush has reported the resolved alerts to another member.
     let hasResolved = dutyStartsAt <= this.#flushes.first
     for (let count = 0; count < maxFlushes; count++) {
-      const { at, reasons } = waits?.nextNewWait(scheduled) ?? { at: scheduled, reasons: [] }
+      yield 'long'
+      const { at, reasons } = (waits && (yield* waits.nextNewWait(scheduled))) ?? { at: scheduled, reasons: [] }
       if (at >= Math.min(this.#dutyEndsAt, this.#flushes.until ?? never)) return undefined
       if (waits?.isCutBefore(at)) break
       if (at < dutyStartsAt) continue
@@ -163,8 +182,9 @@ export class Forecaster {
   }
 
   /** Returns when an alert of the group next begins to wait for an answer, for the first time or again. */
-  nextStartOfWait(): Instant {
-    return this.#forecastWaits()?.nextStart() ?? never
+  *nextStartOfWait(): Chunked<Instant> {
+    const waits = this.#forecastWaits()
+    return waits ? yield* waits.nextStart() : never
   }
 
   /** See `ForecastWaits.periodsOf`. Yields nothing on a route without steps. */

@@ -3,6 +3,7 @@
 import type { Alert } from '../../model/alert.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { TimeSpan } from '../../model/time/zoned-time.ts'
+import { runSync } from '../../platform/event-loop/chunked.ts'
 import { firingMessage } from '../delivery/delivery-status.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import type { FlushContext } from '../flush/flush-context.ts'
@@ -35,7 +36,7 @@ export function nextNotification(group: Group, now: Instant, context: FlushConte
     const forMember = duty ? retiredPaths.asSentToMember(snapshot, group, at) : snapshot
     const forecaster = new Forecaster(forMember, { ...flushesOf(group, context), duty }, context)
     const [own] = deliveries.rotaDelivery.destinationsOf({ ...snapshot, now: at }, group)
-    const times = own?.targets.flatMap((target) => forecaster.next(target)?.at ?? []) ?? []
+    const times = own?.targets.flatMap((target) => runSync(forecaster.next(target))?.at ?? []) ?? []
     return times.length === 0 ? undefined : Math.min(...times)
   }
   const handover = rotas.dutyAt(snapshot.receiver, now)?.endsAt

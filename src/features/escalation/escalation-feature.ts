@@ -26,8 +26,8 @@ export function escalationFeature(
     routes: [...waitingForBackup(history, escalationRoutes(needs, history)), escalateNowRoute(needs)],
     explanation: {
       fields: WireExplainedEscalation.entries,
-      explain(labels, at) {
-        const sentences = explainEscalation(labels, at, needs)
+      *explain(labels, at) {
+        const sentences = yield* explainEscalation(labels, at, needs)
         const page = at > needs.clock.now() ? undefined : pageToLaterMember(labels, needs.coordinator.flushContext)
         if (page === undefined) return { sentences }
         const sentence = `After the acknowledgement ends, ${page.receiver} is notified at ${page.at}.`

@@ -12,6 +12,7 @@ import { isResolvedAt } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { formatDuration } from '../../model/time/duration.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
+import type { Chunked } from '../../platform/event-loop/chunked.ts'
 import type { Services } from '../feature.ts'
 
 type Needs = Pick<Services, 'alerts' | 'coordinator' | 'clock'>
@@ -23,12 +24,12 @@ const maxPages = 10
  * The rows have the steps with their times. These sentences say what no row can: that the wait has not begun, is
  * stopped, or may change. For a later time, they also list whom the steps page until then.
  */
-export function explainEscalation(labels: LabelSet, at: Instant, needs: Needs): readonly string[] {
+export function* explainEscalation(labels: LabelSet, at: Instant, needs: Needs): Chunked<readonly string[]> {
   const { alerts, coordinator, clock } = needs
   const alert = alerts.find(labels.fingerprint)
   if (alert !== undefined && isResolvedAt(alert, clock.now())) return []
   const isLater = at > clock.now()
-  const forecasts = isLater ? forecastsOf(labels, at, needs) : new Map<Route, StepForecast>()
+  const forecasts = isLater ? yield* forecastsOf(labels, at, needs) : new Map<Route, StepForecast>()
   const sentencesOf = (route: Route): readonly string[] => {
     const steps = stepsOf(route, coordinator.current)
     const group = coordinator.escalator.groupsOf(labels).find((each) => each.group.route === route)
@@ -57,14 +58,14 @@ export function explainEscalation(labels: LabelSet, at: Instant, needs: Needs): 
   ]
 }
 
-function forecastsOf(labels: LabelSet, until: Instant, needs: Needs): ReadonlyMap<Route, StepForecast> {
+function* forecastsOf(labels: LabelSet, until: Instant, needs: Needs): Chunked<ReadonlyMap<Route, StepForecast>> {
   const { coordinator, clock } = needs
   const forecasts = new Map<Route, StepForecast>()
   for (const group of coordinator.current.dispatcher.groupsOf(labels)) {
     const alert = group.get(labels.fingerprint)
     // No one knows when an alert that waits for its resend goes on.
     if (alert === undefined || coordinator.unconfirmed.waitsUntil(alert, clock.now()) > clock.now()) continue
-    const forecast = forecastSteps(group, alert, { until, maxPages }, coordinator.flushContext)
+    const forecast = yield* forecastSteps(group, alert, { until, maxPages }, coordinator.flushContext)
     if (forecast !== undefined) forecasts.set(group.route, forecast)
   }
   return forecasts

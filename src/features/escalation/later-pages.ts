@@ -3,7 +3,7 @@
 
 import type { Recipient } from '../../alerting/delivery/retries/delivery-loops.ts'
 import { type Group, snapshotOf } from '../../alerting/dispatch/group.ts'
-import { Forecaster } from '../../alerting/explain/forecast.ts'
+import { Forecaster, nextMessage } from '../../alerting/explain/forecast.ts'
 import { forecastSteps } from '../../alerting/explain/forecast-steps.ts'
 import { flushesOf, maxForecastAlerts } from '../../alerting/explain/group-forecast.ts'
 import type { FlushContext } from '../../alerting/flush/flush-context.ts'
@@ -11,6 +11,7 @@ import { isoTime } from '../../api/tocsin/iso-time.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Shift } from '../../model/rota.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import { runSync } from '../../platform/event-loop/chunked.ts'
 import type { WireLaterPage } from './schema.ts'
 
 interface Page {
@@ -50,7 +51,8 @@ export function pageAtHandover(labels: LabelSet, context: FlushContext): WireLat
     const alert = group.get(labels.fingerprint)
     const reached = (alert && escalator.of(group)?.stateOf(alert)?.reached) ?? []
     const until = Math.min(...reached.map(({ receiver }) => handoverOf(receiver)))
-    const steps = alert && until < handover ? forecastSteps(group, alert, { until, maxPages: 10 }, context) : undefined
+    const steps =
+      alert && until < handover ? runSync(forecastSteps(group, alert, { until, maxPages: 10 }, context)) : undefined
     return [...(own ? [own] : []), ...(steps?.pages.filter(({ at }) => at === until) ?? [])]
   }
   return earliest(groupsOf(labels, context).flatMap(pagesOf))
@@ -88,11 +90,11 @@ function firstMessageFrom(
   labels: LabelSet,
 ): Instant | undefined {
   // Only `next` knows the digest of an alert that is held now.
-  const next = forecaster.next(target, labels)
+  const next = runSync(forecaster.next(target, labels))
   if (next !== undefined && next.at >= from) return next.at
   const messages = forecaster.flushes(target, labels)
   while (!forecaster.isExhausted) {
-    const { done, value } = messages.next()
+    const { done, value } = runSync(nextMessage(messages))
     if (done) return value === 'cut' ? undefined : Number.POSITIVE_INFINITY
     if (value.at >= from) return value.at
   }

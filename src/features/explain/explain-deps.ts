@@ -5,7 +5,8 @@ import type { ApiDeps } from '../../api/api-deps.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import type { ExplanationSection } from '../feature.ts'
+import type { Chunked } from '../../platform/event-loop/chunked.ts'
+import type { ExplanationAddition, ExplanationSection } from '../feature.ts'
 import type { HistoryReader } from '../history/searchable-history.ts'
 import type { PastDeps } from './explain-from-history.ts'
 import type { AlertFacts, Outcome } from './outcome.ts'
@@ -18,7 +19,7 @@ export interface ExplainDeps extends ApiDeps, Pick<PastDeps, 'routePast'> {
   /** See `UnconfirmedAlerts.waitsUntil`. */
   waitsUntil(alert: Alert, at: Instant): Instant
   /** See `explainAlert`. */
-  explain(labels: LabelSet, at: Instant): AlertExplanation
+  explain(labels: LabelSet, at: Instant): Chunked<AlertExplanation>
 }
 
 /** What to explain: an alert, and a time. */
@@ -32,5 +33,5 @@ export interface Findings extends Pick<WireExplanation, 'config' | 'routes'> {
   readonly facts: AlertFacts
   readonly outcomes: readonly Outcome[]
   readonly groups: readonly Omit<WireExplainedGroup, 'summary'>[]
-  readonly additions?: readonly ReturnType<ExplanationSection['explain']>[]
+  readonly additions?: readonly ExplanationAddition[]
 }

@@ -1,11 +1,14 @@
 // Explains the present or a later time from the running server. The history only adds to that, so the answer does not
 // depend on it.
 
-import type { ExplainedGroup } from '../../alerting/explain/explain-alert.ts'
+import type { AlertExplanation, ExplainedGroup } from '../../alerting/explain/explain-alert.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { isUnconfirmed } from '../../model/extension.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
+import { budgets } from '../../platform/event-loop/budgets.ts'
+import { type Chunked, mapChunked, runWithinBudget } from '../../platform/event-loop/chunked.ts'
+import type { ExplanationAddition } from '../feature.ts'
 import type { ExplainDeps, Findings, Subject } from './explain-deps.ts'
 import { explainFromHistory } from './explain-from-history.ts'
 import { missedInhibitionText, refusedPartsSummary } from './explanation-text.ts'
@@ -28,7 +31,6 @@ export async function explainLive(
   await deps.computeSlowMatches([labels])
   await silences.computeSlowMatches([labels])
   const missedSilences = await describeMissedSilences(deps, subject)
-  const explained = deps.explain(labels, at)
   const { loaded: config, parts = [] } = deps.operation()
   const alert = alerts.get(labels.fingerprint)
   const now = clock.now()
@@ -36,12 +38,13 @@ export async function explainLive(
   const context: LiveContext = { ...deps, labels, now, isWaiting: waitsUntil > now }
   const endedAt = alert !== undefined && isResolvedAt(alert, clock.now()) ? isoTime(alert.endsAt.at) : undefined
   const find = alert !== undefined && endedAt === undefined ? firingOutcomes : notFiringOutcomes
+  const { explained, additions } = await runAtOnceIfShort(forecast(deps, subject), deps)
   return {
     ...(config && { config: { file: config.file, loadedAt: isoTime(config.at) } }),
     routes: wireTrace(explained.routes),
     groups: explained.groups.map((group) => wireGroup(context, group)),
     additions: [
-      ...deps.sections.map((section) => section.explain(labels, at)),
+      ...additions,
       {
         sentences: alert && !endedAt && isUnconfirmed(alert, clock.now()) ? [unconfirmedSentence(alert, context)] : [],
       },
@@ -64,6 +67,27 @@ export async function explainLive(
     // This comes last, because it waits for the history, and the state above must be that of one moment.
     ...(await find(deps, { ...subject, context, endedAt, groups: explained.groups })),
   }
+}
+
+function* forecast(
+  deps: ExplainDeps,
+  { labels, at }: Subject,
+): Chunked<{ readonly explained: AlertExplanation; readonly additions: readonly ExplanationAddition[] }> {
+  const explained = yield* deps.explain(labels, at)
+  const additions = yield* mapChunked(deps.sections, function* (section) {
+    const addition = section.explain(labels, at)
+    return 'sentences' in addition ? addition : yield* addition
+  })
+  return { explained, additions }
+}
+
+/** Yields to the event loop only after `budgets.explanation`, so that most explanations describe a single moment. */
+async function runAtOnceIfShort<T>(steps: Chunked<T>, { clock, scheduler }: ExplainDeps): Promise<T> {
+  for (const until = clock.now() + budgets.explanation; clock.now() < until; ) {
+    const step = steps.next()
+    if (step.done) return step.value
+  }
+  return runWithinBudget(steps, scheduler.startJob())
 }
 
 function unconfirmedSentence(alert: Alert, { isWaiting }: LiveContext): string {

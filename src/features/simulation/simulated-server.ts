@@ -20,6 +20,7 @@ import { storeDefaults } from '../../model/store-defaults.ts'
 import { hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { reportBug } from '../../platform/bug-reports.ts'
+import { runSync } from '../../platform/event-loop/chunked.ts'
 import { type Clock, every } from '../../platform/event-loop/clock.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { createMatchTexts } from '../../platform/event-loop/match-texts.ts'
@@ -196,7 +197,7 @@ export class SimulatedServer {
     }
     const hasEnded = isResolvedAt(alert, now)
     // The alert may have left a group. What would be sent if it fired again is of no interest here.
-    const groups = explainAlert(labels, now, this.coordinator.flushContext).groups.map((group) =>
+    const groups = runSync(explainAlert(labels, now, this.coordinator.flushContext)).groups.map((group) =>
       hasEnded && !group.hasEnded
         ? {
             ...group,
@@ -209,11 +210,9 @@ export class SimulatedServer {
         : group,
     )
     const rows = groups.flatMap((group) => presentOutcomes(context, group))
-    const notes = explainEscalation(labels, now, {
-      alerts: this.#alerts,
-      coordinator: this.coordinator,
-      clock: this.clock,
-    })
+    const notes = runSync(
+      explainEscalation(labels, now, { alerts: this.#alerts, coordinator: this.coordinator, clock: this.clock }),
+    )
     return [
       ...rows.map((outcome) => outcomeText(outcome, { at: isoTime(now), file: this.#config.file })),
       ...notes,

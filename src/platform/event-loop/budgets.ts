@@ -21,6 +21,11 @@ export const budgets = {
    * together. Counting steps is cheaper than reading the clock before each step.
    */
   shortSteps: 2000,
+  /**
+   * How long an explanation runs before its first yield. The state can change during a yield, so the explanation of an
+   * ordinary group should need none.
+   */
+  explanation: 50 satisfies Duration,
   /** The maximum number of rows in one commit. Copying them for the disk's thread blocks the event loop. */
   rowsPerCommit: 500,
   /**

@@ -41,3 +41,13 @@ export async function runChunked<T>(steps: Chunked<T>): Promise<T> {
     if (step.value === 'long' || count % budgets.shortSteps === 0) await nextIteration()
   }
 }
+
+/** Like `Array.map`, for a function that computes in steps. It also takes a step for each item. */
+export function* mapChunked<T, R>(items: readonly T[], map: (item: T, index: number) => Chunked<R>): Chunked<R[]> {
+  const results: R[] = []
+  for (const [index, item] of items.entries()) {
+    yield 'short'
+    results.push(yield* map(item, index))
+  }
+  return results
+}

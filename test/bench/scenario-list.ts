@@ -4,6 +4,7 @@ import { month } from './month/month-scenario.ts'
 import { openPage } from './page/open-page-scenario.ts'
 import { pageInBrowser } from './page/page-scenario.ts'
 import type { Scenario } from './scenario.ts'
+import { checkConfig } from './scenarios/check-config.ts'
 import { day } from './scenarios/day.ts'
 import { hostLists } from './scenarios/host-lists.ts'
 import { ingest } from './scenarios/ingest.ts'
@@ -14,6 +15,7 @@ import { ordinary } from './scenarios/ordinary.ts'
 import { reads } from './scenarios/reads.ts'
 import { ready } from './scenarios/ready.ts'
 import { reload } from './scenarios/reload.ts'
+import { schedulesStart } from './scenarios/schedules-start.ts'
 import { silencesMade } from './scenarios/silences-made.ts'
 import { storms } from './scenarios/storm.ts'
 
@@ -30,10 +32,12 @@ export const scenarios: readonly Scenario[] = [
   ...storms,
   silencesMade,
   reload,
+  checkConfig,
   memory,
   pageInBrowser,
   openPage,
   noiseReport,
+  schedulesStart,
   month('month-ordinary', 1000),
   month('month-large', 10_000),
 ]

@@ -49,7 +49,10 @@ function wholePage(result: BenchResult): string {
     ])
   const ordinary = measuresOf(isOrdinary)
   const { own = [], load = [] } = Object.groupBy(
-    measuresOf((each) => !isOrdinary(each) && !/^(?:memory|page|open-page|report|month-.*|storm-.*)$/.test(each.name)),
+    measuresOf(
+      (each) =>
+        !isOrdinary(each) && !/^(?:memory|page|open-page|report|schedules-start|month-.*|storm-.*)$/.test(each.name),
+    ),
     ({ key }) => (key === 'allocated' ? 'own' : 'load'),
   )
   const { ahead = [], level = [], behind = [] } = Object.groupBy(load, standing)
@@ -114,6 +117,12 @@ ${ownTable('open-page')}
 With a week and a month of history in which 50 rules were short-lived (\`report\`).
 
 ${ownTable('report')}
+
+## A start with many schedules
+
+The schedules are four-hourly, and their silences have all ended during 13 hours of downtime (\`schedules-start\`).
+
+${ownTable('schedules-start')}
 
 ## A month
 

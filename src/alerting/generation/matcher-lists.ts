@@ -7,7 +7,8 @@ import { walkRoutes } from '../routing/route.ts'
 
 /** The lists of matchers with which routes, heartbeats and inhibition rules match alerts. */
 export function matcherListsOf({ route, inhibitRules, heartbeats }: Config): MatcherIndex<readonly Matcher[]> {
-  const index = new MatcherIndex<readonly Matcher[]>()
+  // A list that its pattern rules out here may be a candidate in another index, which then runs its slow matchers.
+  const index = new MatcherIndex<readonly Matcher[]>({ fewItems: Number.POSITIVE_INFINITY })
   const lists = [
     ...Array.from(walkRoutes(route), ({ matchers }) => matchers),
     ...heartbeats.map(({ matchers }) => matchers),

@@ -46,7 +46,7 @@ export interface Route extends ConfigOrigin {
   readonly matchers: readonly Matcher[]
   readonly continue: boolean
   readonly routes: readonly Route[]
-  /** The child routes, indexed by the label values that their matchers require. */
+  /** The child routes, indexed by what their matchers require. */
   readonly routeIndex: MatcherIndex<Route>
 }
 
@@ -137,9 +137,10 @@ export function buildRoute(
   return build(config, undefined, 0)
 }
 
-/** Indexes sibling routes by the label values that their matchers require. */
+/** Indexes sibling routes by what their matchers require. */
 export function indexRoutes(routes: readonly Route[]): MatcherIndex<Route> {
-  const index = new MatcherIndex<Route>()
+  // The first match usually ends the search, so dozens of routes are tested faster than their patterns are looked up.
+  const index = new MatcherIndex<Route>({ fewItems: 64 })
   for (const [position, route] of routes.entries()) index.add(route, route.matchers, position)
   return index
 }

@@ -29,7 +29,7 @@ export class SilenceIndex {
    * because the index of matchers has one list of matchers for each item.
    */
   readonly #indexed = new Map<string, readonly [Silence, ...Silence[]]>()
-  readonly #matchers = new RememberedMatches<Silence>({ indexesPatterns: true })
+  readonly #matchers = new RememberedMatches<Silence>()
   /** The position of each silence in the order of creation. Edits do not change the position. */
   readonly #positions = new Map<string, number>()
   #created = 0

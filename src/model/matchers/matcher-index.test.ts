@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { randomNumbers } from '../../../test/support/random.ts'
-import { randomLabels, randomMatchers } from '../../../test/support/random-labels.ts'
+import { pick, randomLabels, randomMatchers } from '../../../test/support/random-labels.ts'
 import { LabelSet } from '../labels/label-set.ts'
 import { Matcher, matchAll } from './matcher.ts'
 import { MatcherIndex } from './matcher-index.ts'
@@ -104,4 +104,47 @@ test('hundreds of matchers are matched in short steps, and once for each value o
   expect([...index.matchLongLists(labelSets)]).toEqual([])
   index.delete('long')
   expect(index.hasLongLists).toBe(false)
+})
+
+test.each([
+  'cluster="prod",pod=~"service-N-.+"',
+  'pod=~"service-N-.+",env="live",cluster="prod"',
+  'cluster=~"prod|test",pod=~"(service-N-.+|job-N-.+)"',
+  'cluster="prod",pod=~"^(?:service-(N|xN)-[a-z]+)$"',
+])('of 1,000 items {%s}, few are candidates', (text) => {
+  const texts = Array.from({ length: 1000 }, (_, i) => text.replaceAll('N', `${i}`))
+  const labels = LabelSet.fromRecord({ cluster: 'prod', env: 'live', pod: 'service-777-abc' })
+  const candidates = indexOf(texts).candidates(labels)
+  expect(candidates).toContain(texts[777])
+  expect(candidates.length).toBeLessThan(60)
+})
+
+test('finds what a plain search finds among items with shared equalities and patterns, while they come and go', () => {
+  const random = randomNumbers(3)
+  const shared = ['cluster="prod"', 'cluster="prod"', 'env="live"', 'cluster=~"prod|test"', 'env!="live"']
+  const own = ['="web-N-a"', '=~"web-N-.+"', '=~"(web|db)-N-.*"', '=~"web-(N|1N|)-.|db-N.*"', '=~"(?i)DB-N-a"']
+  own.push('=~"(web-N)?-a"', '=~"(web-N-a|.*b)"', '!~"web-N-.+"', '=~"^(?:(db|web(-N|-1))-.*)$"')
+  const index = new MatcherIndex<number>()
+  const present = new Map<number, readonly Matcher[]>()
+  for (let step = 0; step < 2000; step++) {
+    const item = random(400)
+    if (present.delete(item)) {
+      index.delete(item)
+    } else {
+      const texts = Array.from({ length: random(3) }, () => pick(shared, random))
+      texts.splice(random(3), 0, `pod${pick(own, random).replaceAll('N', `${random(12)}`)}`)
+      const matchers = parseMatchers(texts.join(), 'fallback')
+      present.set(item, matchers)
+      index.add(item, matchers, item)
+    }
+    const labels = LabelSet.fromRecord({
+      cluster: pick(['prod', 'prod', 'test'], random),
+      env: pick(['live', 'dev'], random),
+      pod: `${pick([`web-${random(12)}`, `db-${random(12)}`, 'web-', ''], random)}-${pick(['a', 'b'], random)}`,
+    })
+    const matches = (each: number) => matchAll(present.get(each) ?? [], labels)
+    const wanted = [...present.keys()].filter(matches).sort((a, b) => a - b)
+    expect(index.candidates(labels).filter(matches)).toEqual(wanted)
+    expect(index.matching(labels)).toEqual(wanted)
+  }
 })

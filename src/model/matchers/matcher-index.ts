@@ -1,6 +1,6 @@
 // Finds the routes, silences or rules that could match a label set, without testing every one of them. Each item is
-// indexed by the label values that one of its matchers requires. The cost of a search depends on the number of items
-// that could match, not on the number of all items.
+// indexed by what one of its matchers requires: a label's value, or a part of it. The cost of a search depends on the
+// number of items that could match, not on the number of all items.
 
 import { LabelSet } from '../labels/label-set.ts'
 import { type Matcher, mayBeSlow, tryMatchAll } from './matcher.ts'
@@ -12,10 +12,10 @@ interface Entry<T> {
   readonly matchers: readonly Matcher[]
   readonly order: number
   /**
-   * The label values by which the item is indexed. Undefined if no matcher requires particular values. The item is then
-   * a candidate for every label set.
+   * The label values by which the item is indexed. If undefined, the item is indexed by trigrams, or else is a
+   * candidate for every label set.
    */
-  readonly required: RequiredValues | undefined
+  required: RequiredValues | undefined
   /** The latest results, if the list of matchers is long. */
   readonly results: MatchResults | undefined
 }
@@ -24,13 +24,12 @@ interface Entry<T> {
 interface RequiredValues {
   readonly name: string
   readonly values: readonly string[]
+  /** The largest number of other items that one of these values had. */
+  readonly load: number
 }
 
 /** The index does not use matchers that accept more values than this. */
 const maxIndexedValues = 100
-
-/** To test so few items costs less than to look up the trigrams of a value. */
-const fewUnindexed = 8
 
 /** If an item has more matchers than this, the index keeps its results. */
 const maxShortList = 64
@@ -45,8 +44,9 @@ export class MatcherIndex<T> {
   readonly #byLabel = new Map<string, Map<string, Entry<T>[]>>()
   /** The entries without required values, sorted by `order`. */
   readonly #unindexed: Entry<T>[] = []
-  /** Takes entries without required values, once there are many. */
-  readonly #trigrams: TrigramIndex<Entry<T>> | undefined
+  /** Takes entries with a regular expression that would otherwise join a long list. */
+  #trigrams: TrigramIndex<Entry<T>> | undefined
+  readonly #fewItems: number
   readonly #longLists = new Set<Entry<T>>()
   /**
    * The total size of one item's regular expressions, for the item with the largest total. Undefined if it must be
@@ -54,23 +54,32 @@ export class MatcherIndex<T> {
    */
   #largestRegexps: number | undefined = 0
 
-  /** @param options.indexesPatterns whether regular expressions are indexed too, by their literals */
-  constructor({ indexesPatterns = false } = {}) {
-    this.#trigrams = indexesPatterns ? new TrigramIndex() : undefined
+  /**
+   * @param options.fewItems a list of this length takes no further items that can be indexed by their patterns. To test
+   * a few items costs less than to look up the trigrams of a value
+   */
+  constructor({ fewItems = 8 } = {}) {
+    this.#fewItems = fewItems
   }
 
   /** Adds an item that is not in the index yet. `order` determines its position in the results. */
   add(item: T, matchers: readonly Matcher[], order: number): void {
-    const required = this.#mostSelective(matchers)
     const isLong = matchers.length > maxShortList
-    const entry = { item, matchers, order, required, results: isLong ? new MatchResults(matchers) : undefined }
+    const results = isLong ? new MatchResults(matchers) : undefined
+    const entry: Entry<T> = { item, matchers, order, required: undefined, results }
     if (isLong) this.#longLists.add(entry)
     this.#entries.set(item, entry)
     if (this.#largestRegexps !== undefined)
       this.#largestRegexps = Math.max(this.#largestRegexps, sizeOfRegexps(matchers))
+    const required = this.#mostSelective(matchers)
+    // If thousands of items have `cluster="prod"`, their patterns tell them apart better.
+    if (!isLong && (required?.load ?? this.#unindexed.length) >= this.#fewItems) {
+      this.#trigrams ??= new TrigramIndex()
+      if (this.#trigrams.add(entry, matchers, required?.load)) return
+    }
+    entry.required = required
     if (required !== undefined) this.#addTo(required, entry)
-    else if (isLong || this.#unindexed.length < fewUnindexed || !this.#trigrams?.add(entry, matchers))
-      insertInOrder(this.#unindexed, entry)
+    else insertInOrder(this.#unindexed, entry)
   }
 
   delete(item: T): void {
@@ -95,7 +104,9 @@ export class MatcherIndex<T> {
       found = lists === 0 ? list : found.concat(list)
       lists++
     }
-    const byTrigram = this.#trigrams?.candidates(labels) ?? none
+    let byTrigram = this.#trigrams?.candidates(labels) ?? none
+    // Callers must not run a slow expression for labels that an equality rules out: no thread has computed its result.
+    if (byTrigram.length > 0) byTrigram = byTrigram.filter(({ matchers }) => matchWithoutEngine(matchers, labels))
     if (byTrigram.length > 0) found = found.concat(byTrigram)
     if (found.length === 0) return none
     if (lists > 1 || byTrigram.length > 0) (found as Entry<T>[]).sort(byOrder)
@@ -219,16 +230,13 @@ export class MatcherIndex<T> {
    */
   #mostSelective(matchers: readonly Matcher[]): RequiredValues | undefined {
     let best: RequiredValues | undefined
-    let smallestLoad = Number.POSITIVE_INFINITY
     for (const { name, onlyValues } of matchers) {
       // A matcher that accepts the empty value also matches all label sets without the label, so it is not selective.
       if (onlyValues === undefined || onlyValues.length > maxIndexedValues || onlyValues.includes('')) continue
       const byValue = this.#byLabel.get(name)
       let load = 0
       for (const value of onlyValues) load = Math.max(load, byValue?.get(value)?.length ?? 0)
-      if (load >= smallestLoad) continue
-      best = { name, values: onlyValues }
-      smallestLoad = load
+      if (best === undefined || load < best.load) best = { name, values: onlyValues, load }
     }
     return best
   }
@@ -273,6 +281,10 @@ function collect<T>(entries: readonly Entry<T>[], labels: LabelSet, found: Entry
     else if (result !== false) isComplete = false
   }
   return isComplete
+}
+
+function matchWithoutEngine(matchers: readonly Matcher[], labels: LabelSet): boolean {
+  return matchers.every((matcher) => matcher.regexpSize > 0 || matcher.matchesLabels(labels))
 }
 
 function sizeOfRegexps(matchers: readonly Matcher[]): number {

@@ -116,7 +116,7 @@ test('a dot before the differing part matches an emoji', () => {
 })
 
 test('of 500 lists of five hosts, an alert is tested against a fraction', () => {
-  const index = new MatcherIndex<number>({ indexesPatterns: true })
+  const index = new MatcherIndex<number>()
   for (let list = 0; list < 500; list++)
     index.add(list, [new Matcher('=~', 'instance', `${hosts(5, 5 * list).join(':9100|')}:9100`)], list)
   for (let host = 0; host < 2500; host += 7) {

@@ -96,7 +96,7 @@ test('an index by trigrams finds what testing each pattern finds, while patterns
   const random = randomNumbers(11)
   const some = (items: readonly string[], most: number) =>
     Array.from({ length: 1 + random(most) }, () => items[random(items.length)]).join('')
-  const index = new MatcherIndex<Matcher>({ indexesPatterns: true })
+  const index = new MatcherIndex<Matcher>()
   const all: Matcher[] = []
   let found = 0
   for (let round = 0; round < 3000; round++) {

@@ -12,6 +12,9 @@ type Alternatives = readonly (readonly Atom[])[]
 /** Longer patterns are rare, and could nest too deeply. */
 const maxLength = 1000
 
+/** Each alternative takes a place in an index. */
+const maxExpansions = 16
+
 const tokenPattern =
   /\\(?:[xpP]\{[^}]*\}|x..|[pP].|\d{1,3}|.)|\[\^?\]?(?:\[:\^?\w+:\]|\\.|[^\]\\])*\]|\(\?P?<\w+>|\(\?[\w-]*[:)]|\{[\d,]*\}|./gsu
 
@@ -29,7 +32,20 @@ export function literalsTest(source: string): Test | undefined {
  */
 export function requiredLiterals(source: string): readonly (readonly string[])[] {
   const entries = source.length > maxLength ? undefined : splitList(source)?.groups.flat()
-  return entries?.map(({ texts }) => texts.flatMap((text) => text.split(anyCharacter))) ?? parse(source).map(literalsIn)
+  const ofList = entries?.map(({ texts }) => texts.flatMap((text) => text.split(anyCharacter)))
+  return ofList ?? parse(source).flatMap(expandGroups).map(literalsIn)
+}
+
+/** Turns `db-(1|2)-.+` into `db-1-.+` and `db-2-.+`. Leaves a group as it is if there would be too many results. */
+function expandGroups(atoms: readonly Atom[]): Alternatives {
+  let expanded: Atom[][] = [[]]
+  for (const atom of atoms) {
+    const choices = typeof atom === 'object' ? atom.flatMap(expandGroups) : []
+    if (choices.length === 0 || expanded.length * choices.length > maxExpansions)
+      for (const before of expanded) before.push(atom)
+    else expanded = expanded.flatMap((before) => choices.map((choice) => [...before, ...choice]))
+  }
+  return expanded
 }
 
 function parse(source: string): Alternatives {

@@ -12,22 +12,25 @@ const maxValueLength = 500
 /** Where an item is filed. */
 interface Place {
   readonly name: string
-  readonly trigrams: ReadonlySet<string>
-  /** How many other items these trigrams had. */
+  readonly trigrams: ReadonlySet<number>
+  /** The largest number of other items that one of these trigrams had. */
   readonly load: number
 }
 
 export class TrigramIndex<T> {
   /** By the name of a label, and by trigram. */
-  readonly #lists = new Map<string, Map<string, T[]>>()
+  readonly #lists = new Map<string, Map<number, T[]>>()
   readonly #places = new Map<T, Place>()
 
-  /** Files an item under the trigrams that have the fewest others. Returns false if its matchers require none. */
-  add(item: T, matchers: readonly Matcher[]): boolean {
+  /**
+   * Files an item under the trigrams that have the fewest others. Returns false if its matchers require none, or only
+   * trigrams that have `limit` items already.
+   */
+  add(item: T, matchers: readonly Matcher[], limit = Number.POSITIVE_INFINITY): boolean {
     const places = matchers.flatMap((matcher) => (matcher.type === '=~' && this.#placeFor(matcher)) || [])
     const [best] = places.sort((one, other) => one.load - other.load)
-    if (best === undefined) return false
-    const byTrigram = this.#lists.get(best.name) ?? new Map<string, T[]>()
+    if (best === undefined || best.load >= limit) return false
+    const byTrigram = this.#lists.get(best.name) ?? new Map<number, T[]>()
     for (const trigram of best.trigrams) {
       const list = byTrigram.get(trigram) ?? []
       list.push(item)
@@ -41,14 +44,14 @@ export class TrigramIndex<T> {
   /** Returns undefined if an alternative requires no trigram. */
   #placeFor({ name, value }: Matcher): Place | undefined {
     const byTrigram = this.#lists.get(name)
-    const loadOf = (trigram: string): number => byTrigram?.get(trigram)?.length ?? 0
-    const place = { name, trigrams: new Set<string>(), load: 0 }
+    const loadOf = (trigram: number): number => byTrigram?.get(trigram)?.length ?? 0
+    const place = { name, trigrams: new Set<number>(), load: 0 }
     for (const literals of requiredLiterals(value)) {
       const required = literals.flatMap(trigramsOf)
       if (required.length === 0) return undefined
       const rarest = required.reduce((one, other) => (loadOf(other) < loadOf(one) ? other : one))
       place.trigrams.add(rarest)
-      place.load += loadOf(rarest)
+      place.load = Math.max(place.load, loadOf(rarest))
     }
     return place
   }
@@ -70,26 +73,32 @@ export class TrigramIndex<T> {
   /** Returns each candidate once, in no particular order. */
   candidates(labels: LabelSet): readonly T[] {
     if (this.#lists.size === 0) return none
-    const found = new Set<readonly T[]>()
+    let found: Set<T> | undefined
     for (const [name, byTrigram] of this.#lists) {
       const value = labels.get(name)
       for (const trigram of value.length > maxValueLength ? byTrigram.keys() : trigramsOf(value)) {
         const list = byTrigram.get(trigram)
-        if (list !== undefined) found.add(list)
+        if (list === undefined) continue
+        found ??= new Set()
+        for (const item of list) found.add(item)
       }
     }
-    const items = new Set<T>()
-    for (const list of found) for (const item of list) items.add(item)
-    return [...items]
+    return found === undefined ? none : [...found]
   }
 }
 
 const none: readonly never[] = []
 
-/** In lower case, for patterns with `(?i)`. For RE2, the long s is a form of `s`. */
-function trigramsOf(text: string): readonly string[] {
+/**
+ * In lower case, for patterns with `(?i)`. For RE2, the long s is a form of `s`. Each is a number, which is faster to
+ * look up. Two trigrams with the same number only share a list.
+ */
+function trigramsOf(text: string): readonly number[] {
   const folded = text.toLowerCase().replaceAll('ſ', 's')
-  const trigrams: string[] = []
-  for (let start = 0; start + 3 <= folded.length; start++) trigrams.push(folded.slice(start, start + 3))
+  const trigrams: number[] = []
+  for (let end = 0, trigram = 0; end < folded.length; end++) {
+    trigram = ((trigram & 0xffff) << 8) | (folded.charCodeAt(end) & 0xff)
+    if (end >= 2) trigrams.push(trigram)
+  }
   return trigrams
 }

@@ -238,6 +238,11 @@ const routes: readonly Row[] = [
     `${base}  routes:\n  - {}\n  - {matchers: [a=b]}\n`,
     '6:16: no alert can reach this route, because the route on line 5 matches all of its alerts first. Move this route before the other one, or set continue: true there to notify both.',
   ],
+  [
+    'a repeated pattern among a hundred routes',
+    `${base}  routes:\n${Array.from({ length: 100 }, (_, i) => `  - matchers: [a=~"team-${Math.min(i, 98)}-.*"]\n`).join('')}`,
+    '104:15: no alert can reach this route, because the route on line 103 matches all of its alerts first. Move this route before the other one, or set continue: true there to notify both.',
+  ],
   ['a route after one with continue', `${base}  routes: [{continue: true}, {matchers: [a=b]}]\n`],
   [
     'a route after one with fewer matchers',

@@ -1,6 +1,7 @@
 // Finds routes that no alert can reach.
 
 import { formatMatchers, type Matcher } from '../../../model/matchers/matcher.ts'
+import { MatcherIndex } from '../../../model/matchers/matcher-index.ts'
 import { contradictoryLabel, exampleOf, impliedBy } from '../../../model/matchers/matcher-sets.ts'
 import { nextIteration } from '../../../platform/event-loop/next-iteration.ts'
 import type { DecodeContext } from '../../../platform/schema/decode-context.ts'
@@ -25,12 +26,15 @@ async function* checkChildren(
   required: readonly Matcher[],
   context: DecodeContext,
 ): AsyncGenerator<Finding> {
+  // `exampleOf` has no value for a pattern, so the route's own index would not find a sibling with the same pattern.
+  const siblings = new MatcherIndex<Route>({ fewItems: Number.POSITIVE_INFINITY })
+  for (const [index, child] of route.routes.entries()) siblings.add(child, child.matchers, index)
   for (const [index, child] of route.routes.entries()) {
     if (index % routesPerTurn === routesPerTurn - 1) await nextIteration()
     const decodedChild = decoded.routes[index]
     if (decodedChild === undefined) continue
     const matchers = [...required, ...child.matchers]
-    const problem = whyUnreachable(route, index, matchers, (at) =>
+    const problem = whyUnreachable({ routes: route.routes, routeIndex: siblings }, index, matchers, (at) =>
       context.diagnostics.lineOf(context.positionOf(decoded.routes[at] as RouteConfig)),
     )
     if (problem === undefined) yield* checkChildren(child, decodedChild, matchers, context)
@@ -39,7 +43,7 @@ async function* checkChildren(
 }
 
 function whyUnreachable(
-  parent: Route,
+  parent: Pick<Route, 'routes' | 'routeIndex'>,
   index: number,
   matchers: readonly Matcher[],
   lineOfSibling: (index: number) => number,

@@ -1,9 +1,11 @@
 import { expect, test, vi } from 'vitest'
 import { configOf, FlushBench } from '../../../test/support/flushes.ts'
+import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { labelsOf } from '../../../test/support/named-alerts.ts'
 import { webhook } from '../../../test/support/timeline/timeline-words.ts'
 import { noon } from '../../../test/support/times-of-day.ts'
 import { hour, minute } from '../../model/time/instant.ts'
+import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { LoadScope } from '../config/load-config.ts'
 import { soleTurns } from '../delivery/turns.ts'
 
@@ -158,4 +160,23 @@ test('nothing is flushed after a stop', async () => {
   bench.coordinator.stop()
   await bench.until('10m')
   expect(bench.sent).toEqual([])
+})
+
+test('a reload yields while it routes, and what arrives meanwhile is sent once, by the new routes', async () => {
+  const scheduler = new FairScheduler(new ManualClock(noon))
+  const bench = await FlushBench.start({}, { scheduler })
+  await bench.post('A B C')
+  const { config } = bench.coordinator
+  const budget = scheduler.startJob()
+  vi.spyOn(scheduler, 'startJob').mockReturnValueOnce(budget)
+  vi.spyOn(budget, 'isExhausted', 'get').mockReturnValueOnce(true)
+  const yielded = vi.spyOn(budget, 'yield').mockImplementationOnce(async () => {
+    expect(bench.coordinator.config).toBe(config)
+    await bench.post('-A -C D E')
+    await bench.silence('E')
+  })
+  await bench.reload({ route: { routes: [{ matchers: ['alertname=~".+"'], receiver: 'db' }] } })
+  await bench.until('6m')
+  expect(yielded).toHaveBeenCalledOnce()
+  expect(bench.sent).toEqual(['30s db first notification: B D'])
 })

@@ -8,6 +8,7 @@ import type { LabelSet } from '../../model/labels/label-set.ts'
 import { holdAfterFreeze, minLongFreeze } from '../../model/longest-waits.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import { reportIfBug } from '../../platform/bug-reports.ts'
+import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import { every, pause } from '../../platform/event-loop/clock.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
 import type { Timer } from '../../platform/event-loop/timer-queue.ts'
@@ -22,12 +23,14 @@ import { markAtStart } from '../delivery/withheld-resolutions.ts'
 import type { DispatcherOptions } from '../dispatch/dispatcher.ts'
 import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
 import type { GroupTimers } from '../dispatch/group-timers.ts'
+import { Placements } from '../dispatch/placements.ts'
 import type { Escalator } from '../escalation/escalator.ts'
 import type { FlushContext, SharedServices } from '../flush/flush-context.ts'
 import { flushGroup } from '../flush/flush-phases.ts'
 import { isStillNeeded } from '../flush/needed-entries.ts'
 import { RestoredRoutes } from '../flush/restored-routes.ts'
 import { Generation } from '../generation/generation.ts'
+import { matcherListsOf } from '../generation/matcher-lists.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
 import type { ExpectedSilences } from '../silences/expected-silences.ts'
 import type { UnconfirmedAlerts } from '../unconfirmed/unconfirmed-alerts.ts'
@@ -233,15 +236,14 @@ export class Coordinator {
   }
 
   async #load(): Promise<void> {
-    const { bus, clock, alerts } = this.#options
+    const { bus, clock } = this.#options
     const scope = this.#nextScope
     this.#nextScope = 'resources'
     const reported = scope === 'all' ? [] : this.config.parts
-    const next = await this.#prepare(scope)
+    const { next, placements } = await this.#prepare(scope)
     const { config } = next
-    const labelSets = Array.from(alerts.includingPendingResolves(), ({ labels }) => labels)
-    await next.computeSlowMatches(labelSets)
-    this.#swap(next)
+    await next.computeSlowMatches(this.#labelSets())
+    this.#swap(next, placements)
     bus.emit({
       type: 'config loaded',
       file: config.file,
@@ -263,15 +265,33 @@ export class Coordinator {
    * Loads a configuration, and builds everything that belongs to it. Everything that can fail happens here, before
    * anything is replaced.
    */
-  async #prepare(scope: LoadScope): Promise<Generation> {
+  async #prepare(scope: LoadScope): Promise<{ next: Generation; placements: Placements }> {
     const { bus, clock, configFile, loadConfig } = this.#options
     try {
-      return this.#build(await loadConfig(scope))
+      const config = await loadConfig(scope)
+      const placements = new Placements(config.route)
+      // This comes before the build, which has to see the incidents that are opened meanwhile.
+      if (this.#loaded !== undefined) await this.#routeInAdvance(config, placements)
+      return { next: this.#build(config), placements }
     } catch (error) {
       const message = reportIfBug(error, 'configuration')
       bus.emit({ type: 'config refused', file: configFile, error: message, at: clock.now() })
       throw error
     }
+  }
+
+  /** Routes the present alerts in short steps, so that `#swap` has to route only those that arrive meanwhile. */
+  async #routeInAdvance(config: Config, placements: Placements): Promise<void> {
+    const { scheduler, slowMatches } = this.#options
+    const labelSets = this.#labelSets()
+    if (labelSets.length === 0) return
+    const matcherLists = matcherListsOf(config)
+    await slowMatches.compute((labels) => matcherLists.findSlowMatcher(labels), labelSets)
+    await runWithinBudget(placements.prepare(labelSets), scheduler.startJob())
+  }
+
+  #labelSets(): readonly LabelSet[] {
+    return Array.from(this.#options.alerts.includingPendingResolves(), ({ labels }) => labels)
   }
 
   /** Throws an Error if an integration cannot be built. */
@@ -330,7 +350,7 @@ export class Coordinator {
    * Replaces the configuration in force. The function is synchronous, so no alert can arrive in the meantime. The
    * inhibitor receives all alerts before the first group can be flushed.
    */
-  #swap(next: Generation): void {
+  #swap(next: Generation, placements: Placements): void {
     const { alerts, clock } = this.#options
     const now = clock.now()
     const replaced = this.#loaded
@@ -341,7 +361,7 @@ export class Coordinator {
     this.rotas.configure(next.config)
     this.deliveries.configure(next.config.receivers, next.receivers)
     this.escalator.regroup(() =>
-      next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now),
+      next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now, placements),
     )
     if (replaced === undefined) {
       this.#markMissedResolutions(now)

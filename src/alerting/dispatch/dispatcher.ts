@@ -8,11 +8,12 @@ import type { Notification } from '../../model/notification.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { groupLabelsFor, matchRoutes, type Route } from '../routing/route.ts'
-import { routeIdentities } from '../routing/route-identity.ts'
+import { groupName, routeIdentities } from '../routing/route-identity.ts'
 import { Group, type GroupOwner } from './group.ts'
 import { GroupIndex } from './group-index.ts'
 import type { GroupTimer, GroupTimers } from './group-timers.ts'
 import { type HasNotified, movedTimers } from './moved-timers.ts'
+import { Placements } from './placements.ts'
 import { type AdoptedGroup, type GroupAssignment, type PlannedGroup, planAdoption } from './plan-adoption.ts'
 
 export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'delayedUntil' | 'heldUntil'> {
@@ -90,10 +91,20 @@ export class Dispatcher {
    * groups keep their timers and keys, and undelivered notifications are sent again. `planAdoption` decides which
    * groups continue.
    * @param alerts all alerts, including resolved alerts that may still need a notification
+   * @param placements for this dispatcher's route tree
    */
-  adoptGroups(predecessor: Dispatcher | undefined, alerts: Iterable<Alert>, now: Instant): void {
+  adoptGroups(
+    predecessor: Dispatcher | undefined,
+    alerts: Iterable<Alert>,
+    now: Instant,
+    placements = new Placements(this.#options.route),
+  ): void {
     const { timers, hasNotified = () => false, isPendingOnRetiredPath = () => false } = this.#options
-    const assignments = [...this.#assign(alerts)]
+    const assignments: GroupAssignment[] = []
+    for (const alert of alerts) {
+      for (const { route, labels, name } of placements.of(alert.labels))
+        assignments.push({ alert, route, labels, name })
+    }
     if (predecessor === undefined)
       for (const moved of movedTimers(assignments, timers.all(), hasNotified)) timers.save(...moved)
     const groups = new Map([...(predecessor?.groups() ?? [])].map((group) => [group.name, group]))
@@ -152,15 +163,6 @@ export class Dispatcher {
   /** Stops all groups except those that another dispatcher has adopted. */
   stop(): void {
     for (const group of this.#groups) if (group.owner === this.#owner) group.stop()
-  }
-
-  *#assign(alerts: Iterable<Alert>): Generator<GroupAssignment> {
-    for (const alert of alerts) {
-      for (const route of matchRoutes(this.#options.route, alert.labels)) {
-        const labels = groupLabelsFor(route, alert.labels)
-        yield { alert, route, labels, name: this.#nameFor(route, labels) }
-      }
-    }
   }
 
   #adopt({ group, route, name, alerts }: AdoptedGroup<Group>, now: Instant): void {
@@ -227,7 +229,7 @@ export class Dispatcher {
     const group = new Group({
       route,
       labels,
-      name: this.#nameFor(route, labels),
+      name: groupName(this.#routeIdentities, route, labels),
       key: timer?.groupKey ?? this.#groups.unusedKeyFor(route, labels),
       clock,
       owner: this.#owner,
@@ -253,10 +255,6 @@ export class Dispatcher {
     this.#groups.delete(group)
     this.#options.timers.forget(group.name)
     this.#options.bus.emit({ type: 'group closed', groupKey: group.key, groups: this.groupCount })
-  }
-
-  #nameFor(route: Route, labels: LabelSet): string {
-    return `${this.#routeIdentities.get(route)}:${labels}`
   }
 }
 

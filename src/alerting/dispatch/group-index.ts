@@ -6,8 +6,8 @@ import { type Group, groupKeyFor } from './group.ts'
 
 export class GroupIndex implements Iterable<Group> {
   readonly #groups = new Map<Route, Map<string, Group>>()
-  /** Groups that a reload has moved from another route, and that have kept the key of the other route. */
-  readonly #withForeignKey = new Set<Group>()
+  /** Whether a reload has moved a group here that has kept the key of another route. */
+  #hasForeignKeys = false
   /** The groups by key. Built at the first call of `withKey`, and kept up to date from then on. */
   #byKey: Map<string, Group[]> | undefined
   #size = 0
@@ -40,14 +40,13 @@ export class GroupIndex implements Iterable<Group> {
     const groups = this.#groups.get(route) ?? new Map<string, Group>()
     this.#groups.set(route, groups)
     groups.set(groupingKeyFor(route, labels), group)
-    if (group.hasForeignKey) this.#withForeignKey.add(group)
+    if (group.hasForeignKey) this.#hasForeignKeys = true
     this.#byKey?.set(group.key, [...this.withKey(group.key), group])
     this.#size++
   }
 
   delete(group: Group): void {
     this.#groups.get(group.route)?.delete(groupingKeyFor(group.route, group.labels))
-    this.#withForeignKey.delete(group)
     const others = this.#byKey?.get(group.key)?.filter((each) => each !== group) ?? []
     if (others.length > 0) this.#byKey?.set(group.key, others)
     else this.#byKey?.delete(group.key)
@@ -61,10 +60,10 @@ export class GroupIndex implements Iterable<Group> {
    */
   unusedKeyFor(route: Route, labels: LabelSet): string {
     const key = groupKeyFor(route, labels)
-    const used = new Set<string>()
-    for (const group of this.#withForeignKey) if (group.route.receiver === route.receiver) used.add(group.key)
+    if (!this.#hasForeignKeys) return key
+    const isForeign = (group: Group): boolean => group.hasForeignKey && group.route.receiver === route.receiver
     let unused = key
-    for (let count = 2; used.has(unused); count++) unused = `${key} (${count})`
+    for (let count = 2; this.withKey(unused).some(isForeign); count++) unused = `${key} (${count})`
     return unused
   }
 }

@@ -1,6 +1,7 @@
 // Names routes so that they can be recognized after a reload or a restart. A group's name starts with the name of its
 // route, and the group's timer is persisted under the group's name.
 
+import type { LabelSet } from '../../model/labels/label-set.ts'
 import { type Route, walkRoutes } from './route.ts'
 
 /**
@@ -19,10 +20,15 @@ export function routeIdentities(root: Route): ReadonlyMap<Route, string> {
   return identities
 }
 
+/** Returns the name of a route's group, given the `routeIdentities` of its tree. */
+export function groupName(identities: ReadonlyMap<Route, string>, route: Route, labels: LabelSet): string {
+  return `${identities.get(route)}:${labels}`
+}
+
 /** Returns the suffix, such as ` (2)`, that tells a route from earlier ones with the same key and receiver, or ''. */
-export function duplicateNumber(route: Route, groupName: string): string {
+export function duplicateNumber(route: Route, name: string): string {
   const { length } = plainName(route)
-  return groupName.slice(length, groupName.indexOf(':', length))
+  return name.slice(length, name.indexOf(':', length))
 }
 
 /** Only a quoted text in the key of a route can contain an arrow. */

@@ -1,0 +1,46 @@
+// Finds the groups to which alerts belong in a route tree. That depends on their labels alone, so a reload computes it
+// in short steps while the old configuration is still in force. What happens to an alert meanwhile cannot outdate it.
+
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import { groupingKeyFor, groupLabelsFor, matchRoutes, type Route } from '../routing/route.ts'
+import { groupName, routeIdentities } from '../routing/route-identity.ts'
+import type { GroupAssignment } from './plan-adoption.ts'
+
+type Placement = Omit<GroupAssignment, 'alert'>
+
+/** Keeps all its results, so use it for one reload only. */
+export class Placements {
+  readonly #root: Route
+  readonly #routeIdentities: ReadonlyMap<Route, string>
+  readonly #byAlert = new Map<LabelSet, readonly Placement[]>()
+  /** By the index of the route, and the grouping key. */
+  readonly #byGroup = new Map<string, Placement>()
+
+  constructor(root: Route) {
+    this.#root = root
+    this.#routeIdentities = routeIdentities(root)
+  }
+
+  /** Computes the results of `of` in advance, one in each step. */
+  *prepare(labelSets: Iterable<LabelSet>): Generator<void, void, void> {
+    for (const labels of labelSets) {
+      this.#byAlert.set(labels, this.of(labels))
+      yield
+    }
+  }
+
+  /** Returns the groups of an alert with these labels, one for each matching route. */
+  of(labels: LabelSet): readonly Placement[] {
+    return this.#byAlert.get(labels) ?? matchRoutes(this.#root, labels).map((route) => this.#placementIn(route, labels))
+  }
+
+  #placementIn(route: Route, alertLabels: LabelSet): Placement {
+    const key = `${route.index}:${groupingKeyFor(route, alertLabels)}`
+    const known = this.#byGroup.get(key)
+    if (known !== undefined) return known
+    const labels = groupLabelsFor(route, alertLabels)
+    const placement = { route, labels, name: groupName(this.#routeIdentities, route, labels) }
+    this.#byGroup.set(key, placement)
+    return placement
+  }
+}

@@ -8,6 +8,7 @@ import { checkConfig } from './scenarios/check-config.ts'
 import { day } from './scenarios/day.ts'
 import { hostLists } from './scenarios/host-lists.ts'
 import { ingest } from './scenarios/ingest.ts'
+import { largeConfigurations } from './scenarios/large-configurations.ts'
 import { memory } from './scenarios/memory.ts'
 import { noiseReport } from './scenarios/noise-report.ts'
 import { notificationLatency, notificationsDue, notificationsSustained } from './scenarios/notifications.ts'
@@ -33,6 +34,7 @@ export const scenarios: readonly Scenario[] = [
   silencesMade,
   reload,
   checkConfig,
+  ...largeConfigurations,
   memory,
   pageInBrowser,
   openPage,

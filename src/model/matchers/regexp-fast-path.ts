@@ -6,6 +6,12 @@
  * undefined if the pattern needs the regular expression engine.
  */
 export function fastTest(source: string): ((text: string) => boolean) | undefined {
+  // `match_re` puts these anchors around every pattern. In `^(?:a)|(b)$`, the rest is not simple.
+  if (source.startsWith('^(?:') && source.endsWith(')$')) return unanchoredTest(source.slice(4, -2))
+  return unanchoredTest(source)
+}
+
+function unanchoredTest(source: string): ((text: string) => boolean) | undefined {
   const alternatives = literalAlternatives(source)
   if (alternatives !== undefined) {
     if (alternatives.length > 1) {

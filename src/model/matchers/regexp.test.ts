@@ -142,7 +142,7 @@ describe('the fast path', () => {
   const pieces = ['', 'a', 'b', 'ab', '.', '|', '\n', 'é', '🙂', '\\', ' ', 'A']
   const texts = pieces.flatMap((a) => pieces.flatMap((b) => pieces.map((c) => a + b + c)))
 
-  test.each(fast)('handles %s as the engine does', (source) => {
+  test.each([...fast, ...fast.map((source) => `^(?:${source})$`)])('handles %s as the engine does', (source) => {
     const own = fastTest(source)
     const compiled = RE2JS.compile(`^(?:${source})$`)
 
@@ -150,7 +150,7 @@ describe('the fast path', () => {
     expect(texts.filter((text) => own?.(text))).toEqual(texts.filter((text) => compiled.test(text)))
   })
 
-  test.each(engine)('does not handle %s', (source) => {
+  test.each([...engine, '^(?:a)|(b)$', '^(?:a)|(?:b)$', '^(?:a.)$', '^(?:a\\)$'])('does not handle %s', (source) => {
     expect(fastTest(source)).toBeUndefined()
   })
 })

@@ -56,7 +56,7 @@ test('the defaults are those of Alertmanager', () => {
     storageSync: 'interval',
     retention: 432_000_000,
     maintenanceInterval: 900_000,
-    history: { path: 'data/history.db', retention: 2_592_000_000, maxSize: 1024 ** 3 },
+    history: { path: 'data/history.db', retention: 3_456_000_000, maxSize: 1024 ** 3 },
     silences: { maxSilences: 0, maxSilenceSizeBytes: 0, log: false },
     alerts: { gcInterval: 1_800_000, perAlertnameLimit: 0 },
     dispatch: { startDelay: 0 },

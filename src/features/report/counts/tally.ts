@@ -142,7 +142,7 @@ export class Tally implements ActivityListener {
       const silencedAt = this.#silences.firstStart(labels, { from: at, to: endedAt })
       const outcome = outcomeOfAlert(alert, { pagedAt: at, silencedAt })
       all.push(outcome)
-      for (const row of this.#rowsOf(labels)) if (!byRow.get(row)?.push(outcome)) byRow.set(row, [outcome])
+      for (const row of this.#rowsOf(labels)) append(byRow, row, outcome)
     }
     if (all.length === 0) return
     for (const [row, outcomes] of byRow) row.addPage(outcomeOfPage(outcomes))
@@ -195,8 +195,7 @@ export class Tally implements ActivityListener {
   #addUnreached(firing: Readonly<Firing>, silences: readonly Period[]): void {
     const { config, receiver = config.route.receiver } = this.#options
     const { labels, from, to, targets, routing } = firing
-    const known = this.#unreached.get(labels.fingerprint)
-    if (!known?.push({ from, to, targets })) this.#unreached.set(labels.fingerprint, [{ from, to, targets }])
+    append(this.#unreached, labels.fingerprint, { from, to, targets })
     if (receiver !== config.route.receiver) return
     // Where the history does not say what the routes did, today's routes decide.
     const isSilenced = to > from && timeSilenced(firing, silences) === to - from
@@ -243,4 +242,10 @@ export class Tally implements ActivityListener {
     this.receivers.set(name, row)
     return row
   }
+}
+
+function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
+  const list = lists.get(key)
+  if (list === undefined) lists.set(key, [item])
+  else list.push(item)
 }

@@ -80,11 +80,8 @@ export interface AlertSources {
   groups(budget: TimeBudget): Promise<readonly GroupView[]>
   /** Returns the fingerprints of the alerts that inhibit an alert with these labels. */
   inhibitedBy(labels: LabelSet, now: Instant): readonly Fingerprint[]
-  /**
-   * Returns a number that changes whenever `inhibitedBy` may return a different result. Compare two numbers only if the
-   * configuration has not changed in between.
-   */
-  inhibitionVersionAt(now: Instant): number
+  /** Returns a value that changes whenever `inhibitedBy` may return a different result, also through a reload. */
+  inhibitionVersionAt(now: Instant): unknown
 }
 
 /** Dependencies that concern the process itself, such as its metrics, health and version. */

@@ -21,7 +21,7 @@ export class SuppressionWatch {
   readonly #sources: WatchSources
   readonly #onChange: () => void
   #isRunning = false
-  #version = ''
+  #versions: readonly unknown[] = []
   #checkedAt: Instant = 0
   #next: { readonly at: Instant; readonly timer: Timer } | undefined
 
@@ -71,11 +71,11 @@ export class SuppressionWatch {
     const { clock, silences, current } = this.#sources
     const { inhibitor } = current()
     const now = clock.now()
-    const version = `${silences.versionAt(now)} ${inhibitor.versionAt(now)}`
+    const versions = [silences.versionAt(now), inhibitor.versionAt(now)]
     this.#next = undefined
     this.#checkedAt = now
-    if (version !== this.#version) this.#onChange()
-    this.#version = version
+    if (versions.some((version, index) => version !== this.#versions[index])) this.#onChange()
+    this.#versions = versions
     this.#checkBy(Math.min(silences.nextTransition(now), inhibitor.nextTransition(now)))
   }
 }

@@ -19,7 +19,7 @@ export interface Suppression {
  */
 export interface InputVersions {
   readonly route: Route
-  readonly inhibition: number
+  readonly inhibition: unknown
   readonly silences: number
 }
 

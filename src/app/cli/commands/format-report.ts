@@ -74,7 +74,11 @@ export function formatReport(report: WireReport, localTime: LocalTime, screen?: 
     alerts.flatMap(alertRows),
   ] as const
   // Advice is for all alerts of a name, so it does not belong into the row of one value.
-  const wideTable = by ? undefined : screen && alerts.length > 0 ? screen.table(...withAdvice) : table(...withAdvice)
+  const wideTable = by
+    ? undefined
+    : screen && alerts.length > 0
+      ? fittedTable(...withAdvice, { screen, droppable: minorColumns.slice(0, 1) })
+      : table(...withAdvice)
   const alertTables = by
     ? labelTables(by, screen)
     : [
@@ -138,17 +142,28 @@ function printable(line: string): string {
 
 function table(header: readonly string[], rows: readonly (readonly string[])[], screen?: Screen): readonly string[] {
   if (rows.length === 0) return []
-  for (let count = 0; screen && count <= minorColumns.length; count++) {
-    const dropped = minorColumns.slice(0, count).filter((name) => header.includes(name))
-    const kept = (cells: readonly string[]) => cells.filter((_, column) => !dropped.includes(header[column] ?? ''))
-    const lines = screen.table(kept(header), rows.map(kept))
-    if (lines) return count === 0 ? lines : [...lines, `Also with --output=extended: ${dropped.join(', ')}.`]
-  }
+  const lines = screen && fittedTable(header, rows, { screen, droppable: minorColumns })
+  if (lines) return lines
   // A name can be too long to have a column beside it.
   if (screen)
     return rows.map(([name, ...cells]) => `${name}  ${cells.map((cell, i) => `${header[i + 1]}: ${cell}`).join(', ')}`)
   const printableRows = rows.map((cells) => cells.map(singleLine))
   return trimmedLines(formatTable(header, printableRows).trimEnd())
+}
+
+/** Drops as few of the first `droppable` columns as possible. Returns undefined if the table is too wide even so. */
+function fittedTable(
+  header: readonly string[],
+  rows: readonly (readonly string[])[],
+  { screen, droppable }: { readonly screen: Screen; readonly droppable: readonly string[] },
+): readonly string[] | undefined {
+  for (let count = 0; count <= droppable.length; count++) {
+    const dropped = droppable.slice(0, count).filter((name) => header.includes(name))
+    const kept = (cells: readonly string[]) => cells.filter((_, column) => !dropped.includes(header[column] ?? ''))
+    const lines = screen.table(kept(header), rows.map(kept))
+    if (lines) return count === 0 ? lines : [...lines, `Also with --output=extended: ${dropped.join(', ')}.`]
+  }
+  return undefined
 }
 
 function moreRows(count: number): readonly string[] {

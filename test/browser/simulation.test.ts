@@ -124,6 +124,16 @@ test.each([
   expect(opened.complaints).toEqual([])
 })
 
+test('the result begins with the alerts that no route would take', async () => {
+  await using opened = await fixture.open('/simulation')
+  const { page } = opened
+  await upload(page, dropping('ops').replace('receiver: on-call', 'receiver: none'))
+  await button(page, 'Simulate').click()
+  const lost = page.getByRole('heading', { name: '2 alerts would have had no route' })
+  await lost.waitFor()
+  expect(await page.getByRole('main').innerText()).toMatch(/had no route.*DiskFull team=db.*fewer notifications/s)
+})
+
 test('a count of the first hundred alerts is not shown as their total', async () => {
   await using opened = await fixture.open('/simulation')
   const { page } = opened

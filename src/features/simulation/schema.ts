@@ -124,7 +124,7 @@ export const WireSimulation = w.component(
     total: WireNotificationCounts,
     receivers: w.list(WireReceiverCounts),
     hours: w.about(w.list(WireHourCounts), 'The hours with notifications, in order. They begin when they do in UTC.'),
-    unrouted: w.about(WireUnrouted, 'Those of `noLongerNotified` that no route would have taken.'),
+    unrouted: w.optional(WireUnrouted, 'Those of `noLongerNotified` that no route would have taken. Absent if there are none.'),
     noLongerNotified: w.about(WireAffectedAlerts, 'Alerts of which a receiver was notified, and no receiver would have been.'),
     newlyNotified: w.about(WireAffectedAlerts, 'Alerts of which no receiver was notified, and one would have been.'),
     rerouted: w.about(WireAffectedAlerts, 'Alerts of which other receivers would have been notified than were.'),

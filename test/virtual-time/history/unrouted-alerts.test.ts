@@ -93,7 +93,7 @@ test.each([
       JSON.stringify(configuration(routes)),
     )
     const { result } = JSON.parse(lines.trim().split('\n').at(-1) ?? '')
-    expect(result.unrouted.count).toBe(count)
+    expect(result.unrouted?.count ?? 0).toBe(count)
     expect(simulationReport(result, String)).toMatch(
       count === 0 ? /^Replayed/ : /^Alerts that would have reached no one.*: 1\n {2}AlertSlow \(team="search"\): at /,
     )

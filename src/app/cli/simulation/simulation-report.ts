@@ -49,7 +49,7 @@ export function simulationReport(result: WireSimulation, localTime: (time: strin
     ...(differs(total) ? [] : [settings ? notCompared.withServer : notCompared.withFile]),
   ]
   const sections = [
-    unrouted.count === 0
+    unrouted === undefined
       ? []
       : [
           `Alerts that would have reached no one, because no route takes them and the root route has no integrations: ${unrouted.count}`,

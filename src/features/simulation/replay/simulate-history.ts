@@ -6,7 +6,13 @@ import { walkRoutes } from '../../../alerting/routing/route.ts'
 import { isoTime } from '../../../api/tocsin/iso-time.ts'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
-import { caveatNames, type WireComposeFailure, type WireSimulation, type WireSimulationProgress } from '../schema.ts'
+import {
+  caveatNames,
+  type WireComposeFailure,
+  type WireSimulation,
+  type WireSimulationProgress,
+  type WireUnrouted,
+} from '../schema.ts'
 import { UnroutedAlerts } from '../unrouted-alerts.ts'
 import { compareWithHistory, tolerance } from './compare-with-history.ts'
 import type { HistorySource } from './history-source.ts'
@@ -83,6 +89,7 @@ export async function simulateHistory({
   // If the simulation was stopped during the warm-up, that is all there is to show.
   const from = to < range.from ? start : Math.max(range.from, start)
   const isInRange = ({ at }: { readonly at: Instant }): boolean => at >= from && at <= to
+  const unrouted = findUnrouted(config, sent.filter(isInRange))
   const compared = entries.entries.filter(isInRange)
   // An override or a request to escalate during the warm-up counts too, because it may lead to a resolution later.
   const causes: Readonly<Record<WireSimulation['caveats'][number], boolean>> = {
@@ -99,7 +106,7 @@ export async function simulateHistory({
     ...(stopped && { stopped }),
     events: compared.filter(({ kind }) => inputKinds.includes(kind)).length,
     ...compareWithHistory({ sent, simulated }, { from, to }),
-    unrouted: findUnrouted(config, sent.filter(isInRange)),
+    ...(unrouted.count > 0 && { unrouted }),
     escalations: countEscalations(config, edited.escalations.filter(isInRange)),
     failures,
     caveats: running ? [] : caveatNames.filter((name) => causes[name]),
@@ -126,7 +133,7 @@ function againstBaseline(
 }
 
 /** Returns the alerts of some notifications that no route of the configuration would take. */
-function findUnrouted(config: Config, sent: Recording['sent']): WireSimulation['unrouted'] {
+function findUnrouted(config: Config, sent: Recording['sent']): WireUnrouted {
   const unrouted = new UnroutedAlerts(config)
   for (const { labels, at } of new Set(sent.flatMap(({ firing }) => firing)))
     if (unrouted.hasNoRoute(labels)) unrouted.add(labels, at)

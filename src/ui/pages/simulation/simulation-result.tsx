@@ -65,13 +65,15 @@ export function SimulationResult({
   return (
     <>
       {isOutdated && <TitledCard title={t`The configuration has changed since this simulation.`} severity="warning" />}
-      <UnroutedCard
-        title={plural(unrouted.count, {
-          one: '# alert would have had no route',
-          other: '# alerts would have had no route',
-        })}
-        unrouted={unrouted}
-      />
+      {unrouted && (
+        <UnroutedCard
+          title={plural(unrouted.count, {
+            one: '# alert would have had no route',
+            other: '# alerts would have had no route',
+          })}
+          unrouted={unrouted}
+        />
+      )}
       <TitledCard
         title={
           // Without the label, the heading around a status would have no name.

@@ -27,6 +27,9 @@ interface Parts {
 
 /** Returns the functions through which the API reads the generation in force, the deliveries and the cluster. */
 export function apiSources({ clock, coordinator, notificationLog, lastResults, membership, hasLogins }: Parts) {
+  // The inhibitor after a reload counts through the same versions as the one before, so each needs a number too.
+  const inhibitorNumbers = new WeakMap<object, number>()
+  let inhibitorCount = 0
   return {
     config: () => coordinator.config,
     reload: () => coordinator.load(),
@@ -34,7 +37,11 @@ export function apiSources({ clock, coordinator, notificationLog, lastResults, m
     isAcknowledged: (fingerprint) => coordinator.acknowledgements.find(fingerprint) !== undefined,
     computeSlowMatches: (labelSets) => coordinator.current.computeSlowMatches(labelSets),
     inhibitedBy: (labels, now) => coordinator.current.inhibitor.inhibitedBy(labels, now),
-    inhibitionVersionAt: (now) => coordinator.current.inhibitor.versionAt(now),
+    inhibitionVersionAt(now) {
+      const { inhibitor } = coordinator.current
+      if (!inhibitorNumbers.has(inhibitor)) inhibitorNumbers.set(inhibitor, inhibitorCount++)
+      return `${inhibitorNumbers.get(inhibitor)} ${inhibitor.versionAt(now)}`
+    },
     cluster: () => clusterView(membership.cluster, hasLogins()),
     lastResult: (groupKey, integration) =>
       latestResult(lastResults.find(groupKey, integration), notificationLog.find(groupKey, integration)),

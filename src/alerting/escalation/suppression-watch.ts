@@ -21,7 +21,7 @@ export class SuppressionWatch {
   readonly #sources: WatchSources
   readonly #onChange: () => void
   #isRunning = false
-  #versions: readonly unknown[] = []
+  #version = ''
   #checkedAt: Instant = 0
   #next: { readonly at: Instant; readonly timer: Timer } | undefined
 
@@ -71,11 +71,11 @@ export class SuppressionWatch {
     const { clock, silences, current } = this.#sources
     const { inhibitor } = current()
     const now = clock.now()
-    const versions = [silences.versionAt(now), inhibitor.versionAt(now)]
+    const version = `${silences.versionAt(now)} ${inhibitor.versionAt(now)}`
     this.#next = undefined
     this.#checkedAt = now
-    if (versions.some((version, index) => version !== this.#versions[index])) this.#onChange()
-    this.#versions = versions
+    if (version !== this.#version) this.#onChange()
+    this.#version = version
     this.#checkBy(Math.min(silences.nextTransition(now), inhibitor.nextTransition(now)))
   }
 }

@@ -74,7 +74,7 @@ test.each([
       const inhibitor = new Inhibitor(rules)
       /** The alerts in the order in which they began to fire. */
       const alerts = new Map<Fingerprint, Alert>()
-      let cached: { labels: LabelSet; by: readonly Fingerprint[]; version: symbol }[] = []
+      let cached: { labels: LabelSet; by: readonly Fingerprint[]; version: number }[] = []
       for (let now = begin; now < begin + duration; now += random(maxPause)) {
         const alert = randomAlert(random, now, variants)
         const previous = alerts.get(alert.labels.fingerprint)

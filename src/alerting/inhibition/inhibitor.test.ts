@@ -172,10 +172,10 @@ test('dropping resolved sources changes no result', () => {
   expect(inhibitor.inhibitedBy(LabelSet.fromRecord(warning), now + minute)).toHaveLength(0)
 })
 
-test('the version changes when a result may change, but not when a source is resent, or a second one fires or resolves', () => {
+test('the version grows when a result may change, but not when a source is resent, or a second one fires or resolves', () => {
   const inhibitor = new Inhibitor([severities])
   const second = { ...critical, n: '2' }
-  const versions: symbol[] = []
+  const versions: number[] = []
   const look = (at: number) => versions.push(inhibitor.versionAt(at))
   look(now)
   inhibitor.alertChanged(alert(warning), now)
@@ -187,5 +187,5 @@ test('the version changes when a result may change, but not when a source is res
   inhibitor.alertChanged(alert(second, -1), now)
   look(now + minute)
   look(now + 8 * minute)
-  expect(versions.map((version) => versions.indexOf(version))).toEqual([0, 0, 2, 2, 4])
+  expect(versions).toEqual([0, 0, 1, 1, 2])
 })

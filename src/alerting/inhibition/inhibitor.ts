@@ -24,7 +24,7 @@ const maxComparedSources = 3000
 export class Inhibitor {
   readonly #bySource = new MatcherIndex<SourceKind>()
   readonly #sourceIndexes: readonly SourceIndex[]
-  #version = Symbol()
+  #version = 0
   /** Whether a result may have changed since `#version` was last read. */
   #isChanged = false
   /** The time for which `#nextEnd` was computed. */
@@ -92,14 +92,14 @@ export class Inhibitor {
   }
 
   /**
-   * Returns a value that changes whenever a result of `inhibitedBy` may have changed. Callers use it to invalidate
-   * their caches. It is no counter, because the inhibitor after a reload would count through the same numbers.
+   * Returns a number that grows whenever a result of `inhibitedBy` may have changed. Callers use it to invalidate their
+   * caches.
    */
-  versionAt(at: Instant): symbol {
-    if (this.#isChanged) this.#version = Symbol()
+  versionAt(at: Instant): number {
+    if (this.#isChanged) this.#version++
     this.#isChanged = false
     if (at < this.#versionFrom || at >= this.#nextEnd) {
-      this.#version = Symbol()
+      this.#version++
       this.#versionFrom = at
       this.#nextEnd = Math.min(...this.#sourceIndexes.map((index) => index.nextEnd(at)))
     }

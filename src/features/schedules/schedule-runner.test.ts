@@ -14,7 +14,7 @@ import { timestampOf } from '../../model/time/timestamp.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { RecordStore } from '../../platform/records/record-store.ts'
 import { expandRecurrence } from './recurrence/expand-recurrence.ts'
-import type { Expand } from './recurrence/recurrence.ts'
+import type { Expand, Recurrence } from './recurrence/recurrence.ts'
 import { ScheduleRunner, type ScheduleRunnerOptions } from './schedule-runner.ts'
 import { ScheduleStore } from './schedule-store.ts'
 
@@ -45,11 +45,11 @@ function member(clock: ManualClock) {
  * Only `a` has the schedule at first. `pending` lists day and comment of the silences, on which both instances must
  * agree.
  */
-async function pair() {
+async function pair(recurrence: Recurrence = draft.recurrence) {
   const clock = new ManualClock()
   const a = member(clock)
   const b = member(clock)
-  const schedule = a.store.nextVersion(draft, undefined)
+  const schedule = a.store.nextVersion({ ...draft, recurrence }, undefined)
   await a.store.set(schedule)
   await clock.advance(minute)
   const exchange = async (...kinds: readonly ('records' | 'silences')[]): Promise<void> => {
@@ -134,9 +134,12 @@ test('a silence that was extended at an Alertmanager, and has lost its annotatio
 /** Starts an instance with the data of one that has stopped at 12:01, three days later at 13:31. */
 async function restarted({
   edit,
+  recurrence,
   admit = async () => ({}),
-}: { edit?: (row: SilenceRow) => SilenceRow } & Partial<Pick<ScheduleRunnerOptions, 'admit'>> = {}) {
-  const { a, clock: before } = await pair()
+}: { edit?: (row: SilenceRow) => SilenceRow; recurrence?: Recurrence } & Partial<
+  Pick<ScheduleRunnerOptions, 'admit'>
+> = {}) {
+  const { a, clock: before } = await pair(recurrence)
   const clock = new ManualClock(before.now() + 3 * day + 90 * minute)
   const shared = { clock, bus: new EventBus(), storage: memoryStorage(), scheduler: new FairScheduler(clock) }
   const records = new RecordStore(shared)
@@ -189,3 +192,14 @@ test.each([
     expect(states()).toEqual(expected)
   },
 )
+
+test.each([
+  [{ cron: '*/5 * * * *', duration: 2 * minute }],
+  [{ cron: '0 * * * *', duration: 11 * hour }],
+  [{ rrule: 'FREQ=HOURLY;BYMINUTE=0,10,20,30,40', start: '2026-01-08T13:00', duration: 2 * minute }],
+])('a start creates no silence for the stored rule %j, which is too frequent', async (rule) => {
+  const { states } = await restarted({
+    recurrence: { timeZone: 'UTC', start: '2026-01-08T13:00', exceptions: [], ...rule },
+  })
+  expect(states()).toEqual([])
+})

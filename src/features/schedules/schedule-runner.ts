@@ -14,7 +14,7 @@ import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
 import { isObsolete, occurrenceStartOf, silenceIdOf, silenceOf, wantsSilence } from './occurrence.ts'
 import type { Expand, Expansion, RecurrenceProblem } from './recurrence/recurrence.ts'
-import { findExcess } from './recurrence/recurrence-limits.ts'
+import { findExcess, mayHaveExcess } from './recurrence/recurrence-limits.ts'
 import { referenceTo, type Schedule } from './schedule.ts'
 import type { ScheduleStore } from './schedule-store.ts'
 
@@ -140,21 +140,27 @@ export class ScheduleRunner implements Disposable {
    * they are left to the run that follows.
    */
   async #catchUp(): Promise<void> {
-    const { clock, store } = this.#options
+    const { clock, store, expand } = this.#options
     const ahead = await this.#schedulesAhead()
-    const refusals: Promise<readonly Schedule[]>[] = []
+    const attempts = new Map<Schedule, Promise<boolean>>()
     for (const schedule of store.list().filter(({ id }) => !ahead.has(id))) {
       if (this.#isClosed) break
-      const expansion = await this.#expandWithinLimits(schedule, clock.now() + catchUpLead)
-      if ('problem' in expansion) continue
-      const starts = dueStarts(expansion, schedule, clock.now())
+      const now = clock.now()
+      const expansion = await expand({ recurrence: schedule.recurrence, now, horizon: now + catchUpLead })
+      const starts = 'problem' in expansion ? [] : dueStarts(expansion, schedule, clock.now())
       // Not awaited, so that many schedules share one write to the disk.
-      refusals.push(
-        this.#inTurn(schedule, () => this.#createSilences(schedule, starts)).then((error) => (error ? [schedule] : [])),
-      )
+      if (starts.length > 0) attempts.set(schedule, this.#tryToCreate(schedule, starts))
     }
-    // A policy with `max_duration` can judge a schedule only by all of its occurrences.
-    for (const schedule of (await Promise.all(refusals)).flat()) if (!this.#isClosed) await this.#process(schedule)
+    for (const [schedule, isDone] of attempts) if (!(await isDone) && !this.#isClosed) await this.#process(schedule)
+  }
+
+  /**
+   * Creates silences without knowing all occurrences. Resolves with false if only these can tell whether the schedule
+   * is allowed: its rule may become too frequent, or the silence policy has a `max_duration`.
+   */
+  async #tryToCreate(schedule: Schedule, starts: readonly Instant[]): Promise<boolean> {
+    if (mayHaveExcess(schedule.recurrence)) return false
+    return (await this.#inTurn(schedule, () => this.#createSilences(schedule, starts))) === undefined
   }
 
   /**
@@ -207,16 +213,13 @@ export class ScheduleRunner implements Disposable {
     const now = this.#options.clock.now()
     const cached = this.#expansions.get(schedule)
     if (cached !== undefined && isFresh(cached, now)) return cached.result
-    const result = await this.#expandWithinLimits(schedule)
-    this.#expansions.set(schedule, { at: now, result })
-    return result
-  }
-
-  async #expandWithinLimits({ recurrence }: Schedule, horizon?: Instant): Promise<Expansion | RecurrenceProblem> {
-    const expanded = await this.#options.expand({ recurrence, now: this.#options.clock.now(), horizon })
+    const { recurrence } = schedule
+    const expanded = await this.#options.expand({ recurrence, now })
     // A rule may become too frequent only after the occurrences that were checked when it was saved.
     const excess = 'problem' in expanded ? undefined : findExcess(expanded, recurrence.duration)
-    return excess === undefined ? expanded : { problem: excess }
+    const result = excess === undefined ? expanded : { problem: excess }
+    this.#expansions.set(schedule, { at: now, result })
+    return result
   }
 
   /** Waits with a new version until it was processed, so that alerts stay silenced while a silence is replaced. */

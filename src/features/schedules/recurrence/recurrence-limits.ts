@@ -1,8 +1,9 @@
 // Finds recurrences that are valid, but would flood the list of silences or hide alerts permanently. The functions are
 // pure.
 
-import { type Duration, day, type Instant } from '../../../model/time/instant.ts'
-import type { Expansion, RecurrenceProblem } from './recurrence.ts'
+import { type Duration, day, hour, type Instant } from '../../../model/time/instant.ts'
+import { parseRrule } from '../../../model/time/rrule-syntax.ts'
+import type { Expansion, Recurrence, RecurrenceProblem } from './recurrence.ts'
 
 /** How many occurrences are computed ahead. At the highest frequency, they last five days. */
 export const maxOccurrences = 500
@@ -39,6 +40,32 @@ export function findExcess(expansion: Expansion, duration: Duration): string | u
   if (exceeds(maxOverlapping, duration))
     return `more than ${maxOverlapping} occurrences overlap: shorten the duration, or repeat less often`
   return undefined
+}
+
+/**
+ * False if the text of a valid rule shows that `findExcess` will never find anything, as for `0 0/4 * * *` with a
+ * duration of two hours. That takes no occurrences.
+ */
+export function mayHaveExcess({ cron, rrule = '', duration }: Recurrence): boolean {
+  const perHour = cron === undefined ? rruleStartsPerHour(rrule) : cronStartsPerHour(cron)
+  const mostWithin = (span: Duration): number => perHour * (Math.ceil(span / hour) + 1)
+  return mostWithin(day) > maxPerDay || mostWithin(duration) > maxOverlapping
+}
+
+/** An upper bound, from the field of the minutes. */
+function cronStartsPerHour(cron: string): number {
+  const [minutes = ''] = cron.split(/\s/)
+  if (/^(?:@\w+|[\d,]+)$/.test(minutes)) return minutes.split(',').length
+  const [, step = 1] = /^[\d*-]+\/(\d+)$/.exec(minutes) ?? []
+  return Math.ceil(60 / Number(step))
+}
+
+/** An upper bound. */
+function rruleStartsPerHour(rrule: string): number {
+  const parts = parseRrule(rrule, 'timeZone')
+  if (/MINUTELY|SECONDLY/.test(parts.get('FREQ') ?? '')) return Number.POSITIVE_INFINITY
+  const countOf = (name: string): number => parts.get(name)?.split(',').length ?? 1
+  return countOf('BYMINUTE') * countOf('BYSECOND')
 }
 
 /** Says why a schedule with these occurrences cannot be saved. Undefined if it can. */

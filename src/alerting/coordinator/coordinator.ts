@@ -242,7 +242,7 @@ export class Coordinator {
     const reported = scope === 'all' ? [] : this.config.parts
     const { next, placements } = await this.#prepare(scope)
     const { config } = next
-    await next.computeSlowMatches(this.#labelSets())
+    await next.computeSlowMatches(this.#labelSets().filter((labels) => !placements.isPrepared(labels)))
     this.#swap(next, placements)
     bus.emit({
       type: 'config loaded',

@@ -29,6 +29,11 @@ export class Placements {
     }
   }
 
+  /** Whether `prepare` has had these labels. */
+  isPrepared(labels: LabelSet): boolean {
+    return this.#byAlert.has(labels)
+  }
+
   /** Returns the groups of an alert with these labels, one for each matching route. */
   of(labels: LabelSet): readonly Placement[] {
     return this.#byAlert.get(labels) ?? matchRoutes(this.#root, labels).map((route) => this.#placementIn(route, labels))

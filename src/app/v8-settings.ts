@@ -30,6 +30,12 @@ const maxCompactedHeap = 40 * mebibyte
  */
 const maxHeapWithGarbage = 72 * mebibyte
 
+/**
+ * A heap with that much garbage is compacted only after this long without work. The pause between two flushes of a
+ * storm is a bad time, because compacting discards the compiled code that the next flush needs.
+ */
+const minIdleTime: Duration = 12 * second
+
 /** The server is busy if its event loop is in use for more than this share of the time. */
 const busyUtilization = 0.7
 
@@ -64,12 +70,15 @@ export function applyV8Settings(clock: Clock, limit: number): Timer {
   const utilization = utilizationMeter()
   let compactedTo = 0
   let maxHeap = maxHeapWithGarbage
+  let idleTime: Duration = 0
   const followLoad = (): void => {
     const use = utilization()
     const { rss, heapUsed } = process.memoryUsage()
     setGrowth(use > busyUtilization ? Math.max(usualGrowth, Math.round((100 * busyGrowth) / heapUsed)) : usualGrowth)
     compactedTo = Math.min(compactedTo, rss)
-    if (use >= maxUtilization || rss < compactedTo + minGrowth || heapUsed > maxHeap) return
+    idleTime = use < maxUtilization ? idleTime + checkInterval : 0
+    const largest = idleTime >= minIdleTime ? maxHeap : maxCompactedHeap
+    if (idleTime === 0 || rss < compactedTo + minGrowth || heapUsed > largest) return
     if (heapUsed > maxCompactedHeap) collect({})
     const isSmall = getHeapStatistics().used_heap_size <= maxCompactedHeap
     if (isSmall) collect({ flavor: 'last-resort' })

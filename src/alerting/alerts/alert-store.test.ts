@@ -225,6 +225,15 @@ describe('a resolved alert', () => {
     expect(store.find(diskFull)).toBeUndefined()
   })
 
+  test('is remembered for 15 minutes after its only post, even if its end is much older', async () => {
+    const { store, post, collectAt } = storeAtThree()
+    await post('04:00', endedAtThree)
+    await collectAt('04:14')
+    expect(store.find(diskFull)).toBeDefined()
+    await collectAt('04:15')
+    expect(store.find(diskFull)).toBeUndefined()
+  })
+
   test('does not hide the firing ones when it is removed', async () => {
     const { store, post, collectAt } = storeAtThree()
     await post('03:00', endedAtThree)

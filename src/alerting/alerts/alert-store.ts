@@ -268,8 +268,10 @@ export class AlertStore implements AsyncDisposable {
   #deleteUnreferenced(referenced: ReadonlySet<Fingerprint>): void {
     const retainedAfter = this.#clock.now() - endRetention
     for (const fingerprint of this.#pendingResolves) {
-      const postedAt = Math.max(this.find(fingerprint)?.endsAt.at ?? 0, this.#repeatedAt.get(fingerprint) ?? 0)
-      if (referenced.has(fingerprint) || postedAt > retainedAfter) continue
+      const { endsAt, updatedAt } = this.find(fingerprint) ?? {}
+      // A timeout comes after the last post. A posted end may be an hour older than its post.
+      const lastChange = Math.max(endsAt?.at ?? 0, updatedAt?.at ?? 0, this.#repeatedAt.get(fingerprint) ?? 0)
+      if (referenced.has(fingerprint) || lastChange > retainedAfter) continue
       this.#repeatedAt.delete(fingerprint)
       this.#pendingResolves.delete(fingerprint)
       this.#alerts.delete(fingerprint)

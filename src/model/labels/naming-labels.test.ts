@@ -121,3 +121,49 @@ const usualAlerts: readonly Row[] = [
 test.each([...rules, ...usualAlerts])('%s', (...row) => {
   expect(namesOf(row)).toBe(row[3])
 })
+
+const nodeExporterDown = 'job=node-exporter namespace=monitoring'
+const onNode = 'node=worker-1 namespace=shop'
+
+test.each<[about: string, alerts: readonly string[], summary: string, kept: readonly string[]]>([
+  ["a job's namespace", [nodeExporterDown, 'job=api namespace=shop'], '', ['namespace']],
+  ['a shared namespace', [nodeExporterDown, 'job=grafana namespace=monitoring'], '', ['namespace']],
+  [
+    'a namespace that the host makes needless',
+    [`${nodeExporterDown} service=stack-node-exporter`, 'job=api namespace=shop service=api'],
+    '',
+    ['service', 'namespace'],
+  ],
+  ["a pod's namespace beside a node", [onNode, 'node=worker-2 namespace=shop pod=api-0'], '', ['namespace']],
+  ['a place that one lacks', ['instance=db-1', 'instance=db-2 cluster=eu-1'], '', ['instance', 'cluster']],
+  ['a region without a disk', ['instance=db-1 mountpoint=/ region=eu', 'instance=db-2 region=eu'], '', ['region']],
+  ['a service without a machine', ['service=ssh instance=web-1', 'service=ssh instance=10.0.0.7'], 'ssh', ['service']],
+  [
+    "a pod beside the exporter's own",
+    [`${stateMetrics} namespace=monitoring pod=kube-state-metrics-0`, `${stateMetrics} namespace=shop pod=api-0`],
+    '',
+    ['pod', 'namespace'],
+  ],
+  [
+    "a node's address beside a pod",
+    [nodeExporter, 'job=api instance=10.42.0.3:8080 namespace=shop pod=api-0'],
+    '',
+    ['instance', 'pod', 'namespace'],
+  ],
+])('whichever alert comes first, %s stays', (about, alerts, summary, kept) => {
+  for (const order of [alerts, alerts.toReversed()])
+    expect(namesOf([about, order, summary, '']).split(' ')).toEqual(expect.arrayContaining([...kept]))
+})
+
+test.each<Row>([
+  ['node exporters', [nodeExporter, nodeExporter.replace('0.7', '0.8')], '', 'instance'],
+  ['nodes', [`${stateMetrics} ${onNode}`, `${stateMetrics} node=worker-2 namespace=shop`], '', 'node'],
+  [
+    'disks',
+    ['instance=db-1 mountpoint=/ region=eu', 'instance=db-2 mountpoint=/ region=eu'],
+    '',
+    'instance mountpoint',
+  ],
+])('a label goes if all alerts are about %s', (...row) => {
+  expect(namesOf(row)).toBe(row[3])
+})

@@ -1,8 +1,11 @@
 // The rules that choose the labels in an alert's name, such as `DiskFull on db-7 /var in eu-1`. Each is a pure
 // function, and has a row in naming-labels.test.ts. People filter their mail by titles, so change a rule with care.
+//
+// Most rules look only at the first alert, because the alerts of one name are usually alike. But a rule that removes a
+// label must hold for all of them: `TargetDown` fires for the node exporter and for the shop's API.
 
-import { compareLabels, isIdentifying, type NamedValues } from './distinguishing-labels.ts'
-import { diskNames, machineNames, placeNames, Rank, regionNames } from './label-ranks.ts'
+import { byImportance, compareLabels, isIdentifying, type NamedValues } from './distinguishing-labels.ts'
+import { diskNames, isExporterLabel, machineNames, placeNames, Rank, rankOf, regionNames } from './label-ranks.ts'
 import { alertNameLabel } from './label-set.ts'
 
 /** What the rules know about the alerts of one alerting rule. Each list has names of labels. */
@@ -47,6 +50,7 @@ export const namingRules: readonly NamingRule[] = [
   addressOutsideKubernetes,
   nameBesideAddress,
   mentionedNameOrId,
+  objectsOfOthers,
   distinguishingLabels,
   knownPlaces,
   noNamespaceForMachines,
@@ -73,7 +77,8 @@ function knownObject({ host }: Choice, { evident }: Evidence): Partial<Choice> {
 /** A text may have a service's name by chance. "ssh is down" is on `web-1`, and not on `ssh`. */
 function machineInsteadOfService({ host }: Choice, evidence: Evidence): Partial<Choice> | undefined {
   const machine = namedMachine(evidence)
-  return host.join() === 'service' && machine !== undefined ? { host: [machine] } : undefined
+  if (host.join() !== 'service' || machine === undefined) return undefined
+  return { host: evidence.sets.every((each) => isMachineName(each.get(machine))) ? [machine] : [machine, ...host] }
 }
 
 /** Without a namespace, the address in "Full (instance 10.0.0.7:15692)" may be all that says where a queue is. */
@@ -94,6 +99,13 @@ function mentionedNameOrId({ host }: Choice, { evident }: Evidence): Partial<Cho
   return { host: [...new Set([...host, ...evident.filter((name) => name === 'name' || name === 'id')])] }
 }
 
+/** `pod` is the exporter's in the first alert, but another one is about `pod=api-0`. */
+function objectsOfOthers({ host }: Choice, { sets, candidates, rank }: Evidence): Partial<Choice> {
+  const isObject = (name: string): boolean =>
+    sets.some((each) => each.get(name) !== '' && !isExporterLabel(name, each) && objectOf(each) === name)
+  return { host: [...host, ...candidates.filter((name) => rank(name) === Rank.exporters && isObject(name))] }
+}
+
 /** Two alerts on `db-1` are `db-1 /` and `db-1 /var`. The host and the places are shown anyway, so they go first. */
 function distinguishingLabels({ host }: Choice, { sets, order }: Evidence): Partial<Choice> | undefined {
   if (sets.length < 2) return undefined
@@ -104,15 +116,19 @@ function distinguishingLabels({ host }: Choice, { sets, order }: Evidence): Part
 }
 
 /** `api-0` is in `shop, eu-1`. */
-function knownPlaces({ distinguishing }: Choice, { labels }: Evidence): Partial<Choice> {
-  return { places: placeNames.filter((name) => distinguishing.includes(name) || labels.names.includes(name)) }
+function knownPlaces(_: Choice, { sets }: Evidence): Partial<Choice> {
+  return { places: placeNames.filter((name) => sets.some(({ names }) => names.includes(name))) }
 }
 
 /** The node `worker-1` is not in `monitoring`: that is its exporter's namespace. Nor is a volume in one. */
-function noNamespaceForMachines(choice: Choice, { labels }: Evidence): Partial<Choice> | undefined {
+function noNamespaceForMachines(choice: Choice, { labels, sets }: Evidence): Partial<Choice> | undefined {
   const { host, places, distinguishing } = choice
-  const isOutside = /^(?:node|persistentvolume)$/.test(host.join()) || /node[-_]exporter$/.test(labels.get('job'))
-  if (!isOutside || distinguishing.includes('namespace')) return undefined
+  const object = /^(?:node|persistentvolume)$/.test(host.join()) ? objectOf(labels) : undefined
+  const isOutside = (each: NamedValues): boolean =>
+    each.get('namespace') === '' ||
+    /node[-_]exporter$/.test(each.get('job')) ||
+    (object !== undefined && objectOf(each) === object)
+  if (distinguishing.includes('namespace') || !sets.every(isOutside)) return undefined
   return { places: places.filter((name) => name !== 'namespace') }
 }
 
@@ -126,13 +142,14 @@ function anyLabelIfUnnamed(choice: Choice, { candidates, rank, title }: Evidence
 }
 
 /** A title has little room, and the disk says more than the region: `db-1, /var in prod`, not `db-1 in eu, prod`. */
-function diskInsteadOfRegion(choice: Choice, { candidates }: Evidence): Partial<Choice> | undefined {
+function diskInsteadOfRegion(choice: Choice, { candidates, sets }: Evidence): Partial<Choice> | undefined {
   const { host, places, distinguishing } = choice
   const disk = candidates.find((name) => diskNames.includes(name))
   const region = places.findLast((name) => regionNames.includes(name) && !distinguishing.includes(name))
   const hasDisk = [...host, ...distinguishing].some((name) => diskNames.includes(name))
   if (disk === undefined || region === undefined || host.length === 0 || hasDisk) return undefined
-  return { host: [...host, disk], places: places.filter((name) => name !== region) }
+  const isReplaced = sets.every((each) => each.get(disk) !== '')
+  return { host: [...host, disk], places: isReplaced ? places.filter((name) => name !== region) : places }
 }
 
 /** `queue=mails` tells one alert from another that has no queue. That one is named by its best label, `team=db`. */
@@ -144,5 +161,15 @@ function labelForTheRest({ distinguishing }: Choice, { sets, order }: Evidence):
 
 /** Returns the label that has a machine's name, and not only its address. */
 function namedMachine({ evident, labels }: Evidence): string | undefined {
-  return evident.find((name) => machineNames.includes(name) && !/^[\d.:]+$/.test(labels.get(name)))
+  return evident.find((name) => machineNames.includes(name) && isMachineName(labels.get(name)))
+}
+
+function isMachineName(value: string): boolean {
+  return /[^\d.:]/.test(value)
+}
+
+/** Returns the known label that says most about an alert, whatever its text names. */
+function objectOf(labels: NamedValues): string | undefined {
+  const known = labels.names.filter((name) => isIdentifying(name) && isName(name) && labels.get(name) !== '')
+  return byImportance(known).find((name) => rankOf(name, labels, '') === Rank.known)
 }

@@ -42,3 +42,11 @@ test.each([
   const labels = { alertname: 'KubeQuotaExceeded', namespace: 'pay', resource: 'pods', ...scraped }
   expect(textsOf([labels], { isPartial: true })).toEqual(['namespace=pay resource=pods'])
 })
+
+test("a job keeps its namespace although the first alert is the node exporter's", () => {
+  const sets = [
+    { alertname: 'TargetDown', job: 'node-exporter', service: 'stack-node-exporter', namespace: 'monitoring' },
+    { alertname: 'TargetDown', job: 'api', namespace: 'shop' },
+  ]
+  expect(textsOf(sets)[1]).toBe('job=api namespace=shop')
+})

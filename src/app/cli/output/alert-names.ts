@@ -32,7 +32,7 @@ export function labelChooser(
   return (alert) => {
     const { names = [], places = [] } = byName.get(alert.labels.alertname) ?? {}
     const own = describe(alert)
-    // The first alert of a rule may be about the exporter's pod, which must not hide the pods of the others.
+    // This alert's text may name another label than that of the first one.
     const { host, order } = namingLabels([own])
     const isShown = (name: string) => name !== 'alertname' && !isMinor(name) && !isExporterLabel(name, own.labels)
     const others = isPartial ? order(own.labels.names).filter(isShown) : []

@@ -79,6 +79,8 @@ export function templateHint(message: string, templates: TemplateSet, unmatched:
     return 'A plain {{ else }} must be the last branch. If this one belongs to an outer block, add an {{ end }} before it.'
   if (message.includes('index out of range'))
     return 'First check that the item exists: {{ if .Alerts.Firing }}…{{ end }}.'
+  if (/(?:arg of type|expected) \[\]string|wrong number of args for Remove/.test(message))
+    return `This needs one list of texts, as in .Remove (stringSlice ${/handle ("[^"]*")/.exec(message)?.[1] ?? '"job" "instance"'}).`
   const [, field = '', type = ''] = /can't evaluate field (\w+) in type template\.(\w+)/.exec(message) ?? []
   return field === ''
     ? 'The template language is documented at https://pkg.go.dev/text/template.'

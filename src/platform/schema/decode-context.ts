@@ -7,6 +7,7 @@ import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
 import { nearestName } from '../../model/nearest-name.ts'
 import { AliasGuard } from './alias-guard.ts'
 import { DecodingAborted, Diagnostics } from './diagnostics.ts'
+import { secretMark } from './secret.ts'
 import type { SourceText } from './source-text.ts'
 import type { ContentNode, Located, MappingEntry, MappingNode, Range, ScalarNode, YamlNode } from './yaml/yaml-node.ts'
 import { isNull, scalarText } from './yaml/yaml-scalar.ts'
@@ -65,6 +66,8 @@ export class DecodeContext {
   readonly secretTemplates: ScalarNode[] = []
   /** Matchers, also those of mappings such as `match`, with what they were read as. A later check looks for slips. */
   readonly matchers: { readonly range: Range; readonly parsed: readonly Matcher[]; readonly isMapping?: true }[] = []
+  /** The values that are `<secret>`, as in a printed configuration. */
+  readonly secretMarks = new Set<Range>()
   /** The files that will be read later, such as those that contain passwords. */
   readonly files: FileReference[] = []
   readonly mode: MatcherMode
@@ -117,6 +120,7 @@ export class DecodeContext {
     if (node.kind === 'alias')
       return this.#aliases.follow(node, (target) => this.decode(decoder, target)) ?? decoder.zero
     const content = this.#substitute?.(node, decoder, this.diagnostics) ?? node
+    if (content.kind === 'scalar' && content.text === secretMark) this.secretMarks.add(content.range)
     if (!isNull(content)) return decoder.decode(content, this)
     if (decoder.nullProblem !== undefined) this.diagnostics.report(content, ...decoder.nullProblem)
     return decoder.zero

@@ -483,6 +483,75 @@ test.each([
   expect(warnings).toMatchObject([{ severity, hint: expect.stringContaining(hint) }])
 })
 
+describe('a wrong indentation', () => {
+  const remarksOn = async (text: string) => (await warningsOf(text)).filter((each) => !each.includes('is deprecated'))
+
+  test.each([
+    ['{source_matchers: [alertname=NodeDown]}, {target_matchers: [a=b], equal: [node]}', /^4:17: .* every other alert/],
+    ['{target_matchers: [a=b]}, {source_match: {alertname: NodeDown}, equal: []}', /^4:43: .* every other alert/],
+    ['{source_matchers: [a=b], target_matchers: [a=c]}, {equal: [node]}', /^4:67: .* inhibits nothing/],
+  ])('of the inhibition rules %s gets a hint in the log', async (rules, hint) => {
+    expect(await remarksOn(`${base}inhibit_rules: [${rules}]`)).toEqual([expect.stringMatching(hint)])
+  })
+
+  test.each([
+    '{target_matchers: [a=b]}',
+    '{source_matchers: [a=b], equal: [node]}',
+    '{source_matchers: [a=b], target_matchers: [alertname=~".*"]}',
+  ])('is not assumed for the inhibition rule %s', async (rule) => {
+    expect(await remarksOn(`${base}inhibit_rules: [${rule}]`)).toEqual([])
+  })
+
+  test.each([
+    ['match_re: {team: db, continue: true}', /^4:34: continue is inside match_re, .* matches only alerts with/],
+    ['match: {team: db, receiver: a}', /^4:31: receiver is inside match, /],
+    ['match: {team: db, group_wait: 1m}', /^4:31: group_wait is inside match, /],
+    ['labels: {team: db, continue: true}', /^4:32: continue is inside labels, .* does not apply/],
+  ])('of the route %s gets a hint in the log', async (route, hint) => {
+    expect(await remarksOn(`${base}  routes: [{${route}}]`)).toEqual([expect.stringMatching(hint)])
+  })
+
+  test.each([
+    'match: {receiver: a}, receiver: a',
+    'match: {receiver: otlp}',
+    'match: {repeat_interval: 1h}, repeat_interval: 1h',
+    'match_re: {repeat_interval: .+}',
+  ])('is not assumed for the route %s', async (route) => {
+    expect(await remarksOn(`${base}  routes: [{${route}}]`)).toEqual([])
+  })
+})
+
+describe('a file that was saved from the status', () => {
+  const options = { mode: 'fallback', clock: new ManualClock() } as const
+
+  test.each([
+    ["slack_configs: [{api_url: 'https://h/key'}]", 'this value is'],
+    ["webhook_configs: [{url: 'https://h/key', payload: {api_key: abcdef}}]", 'this value and 1 more are'],
+    ["telegram_configs: [{bot_token: '1:a', chat_id: 1}]", 'this value is'],
+  ])('gets a warning for %s', async (receiver, values) => {
+    const file = await scratch.write('am.yml', `route: {receiver: a}\nreceivers: [{name: a, ${receiver}}]`)
+    const { original, textWithoutSecrets } = await loadConfig(file, options)
+    for (const text of [original(), textWithoutSecrets()]) {
+      const { warnings } = await loadConfig(await scratch.write('saved.yml', text), options)
+      expect(warnings).toMatchObject([{ severity: 'warning', message: expect.stringContaining(`${values} <secret>`) }])
+    }
+  })
+
+  test('is not assumed for a comment or a message that has the word', async () => {
+    expect(await warningsOf(inSlack("'kubectl get secret <secret>'", '# token: <secret>'))).toEqual([])
+  })
+})
+
+test.each([
+  ['"job"', '(stringSlice "job")'],
+  ['"job" "instance"', '(stringSlice "job" "instance")'],
+  ['.Status', '(stringSlice "job" "instance")'],
+])('.Remove %s gets the list that it needs', async (names, list) => {
+  const warningsFor = (args: string) => warningsOf(inSlack(`'{{ .CommonLabels.Remove ${args} }}'`))
+  expect(await warningsFor(names)).toEqual([expect.stringContaining(`.Remove ${list}`)])
+  expect(await warningsFor(list)).toEqual([])
+})
+
 describe('mistakes that would show only at night', () => {
   async function hintsOf(text: string): Promise<readonly string[]> {
     const options = { mode: 'fallback', clock: new ManualClock(), purpose: 'check', hasHints: true } as const

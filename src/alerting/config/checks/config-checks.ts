@@ -10,6 +10,7 @@ import { checkEscalatedHeartbeats, checkEscalations, checkMembersAsSteps } from 
 import { checkFallbacks } from './fallbacks.ts'
 import { checkFiles, checkSkippedFiles, checkTemplatePatterns } from './files.ts'
 import { checkCopies, checkHeaderTemplates } from './headers.ts'
+import { checkRouteKeysAsLabels, checkSplitInhibitRules } from './indentation.ts'
 import { checkInhibitRules, checkSwappedSeverities } from './inhibit-rules.ts'
 import {
   checkEqualIntervals,
@@ -30,11 +31,12 @@ import { checkIgnoredIntervals, checkLoneShifts, checkShiftGaps } from './shift-
 import { checkEmptyResolved, checkMissingDots, checkTemplates, checkUrlTemplates } from './templates.ts'
 import { checkTimedDiscards } from './timed-discards.ts'
 import { checkUnusableHeaders, checkUnusableValues } from './unusable-values.ts'
-import { checkChannels, checkPlaceholders } from './values.ts'
+import { checkChannels, checkHiddenSecrets, checkPlaceholders } from './values.ts'
 
 /** The checks that do not look at the file system. */
 export const checksOfText: readonly ConfigCheck[] = [
   checkPlaceholders,
+  checkHiddenSecrets,
   checkChannels,
   checkTemplates,
   checkReceiversInUse,
@@ -62,6 +64,8 @@ const loggedHintChecks: readonly ConfigCheck[] = [
   checkUrlTemplates,
   checkDefaultTemplates,
   checkTimedDiscards,
+  checkSplitInhibitRules,
+  checkRouteKeysAsLabels,
 ]
 
 /** The findings of these are guesses, and fail no `--strict`. */

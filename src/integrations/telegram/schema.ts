@@ -24,7 +24,7 @@ const members = {
   ),
   chat_id: member(longInteger, 'The ID of the chat that receives the message. Group IDs are negative.'),
   chat_id_file: member(workingDirectoryPath, 'A file that contains the chat ID, read for each notification.'),
-  message_thread_id: member(integer(), 'The ID of a topic in the chat.'),
+  message_thread_id: member(integer(), 'The ID of a topic in the chat. Leave it out for the topic General.'),
   message: member(
     templateText,
     'The message. If it exceeds 4096 visible characters, it omits whole alerts and states the totals.',

@@ -103,6 +103,17 @@ describe('files', () => {
   })
 })
 
+test.each([
+  ['chat not found', 0, /chat not found \(400\); check chat_id, .* -100 .* the bot is a member/],
+  ['message thread not found', 1, /; the topic General takes no id: remove message_thread_id$/],
+  ['message thread not found', 7, /; check that message_thread_id is the id of a topic/],
+])('the error "%s" with the topic %s says what to do', async (description, thread, error) => {
+  const body = JSON.stringify({ ok: false, error_code: 400, description: `Bad Request: ${description}` })
+  const entry = `{bot_token: "1:secret", chat_id: -42, message_thread_id: ${thread}}`
+  const { send } = createFakeVendor({ vendor, entry }, [{ status: 400, body }])
+  expect(await send()).toMatchObject({ sent: false, error: expect.stringMatching(error) })
+})
+
 describe('a response', () => {
   test.each<[string, CannedResponse, object]>([
     [

@@ -2,6 +2,7 @@
 
 import type { HttpRequest } from '../../platform/network/network.ts'
 import { type Attempt, defineIntegration, IntegrationError, type RequestInput, type SendResult } from '../contract.ts'
+import type { ClassifyResponse } from '../http/classify-response.ts'
 import { sendOnce } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
 import { inheritSecret } from '../inherit-secret.ts'
@@ -46,7 +47,8 @@ interface TelegramMessage {
  * Sends the message. If Telegram cannot parse its markup, such as the `_` in `node_exporter`, sends it as plain text.
  */
 async function send(attempt: Attempt<TelegramConfig>, { request, plainRequest }: TelegramMessage): Promise<SendResult> {
-  const handling = { name: 'telegram', classify: classifyTelegramResponse }
+  const classify: ClassifyResponse = (response) => classifyTelegramResponse(response, attempt.config.messageThreadId)
+  const handling = { name: 'telegram', classify }
   const { result } = await sendOnce(attempt, request, handling)
   if (result.sent || plainRequest === undefined || !/can't parse entities/i.test(result.error)) return result
   attempt.reportMistake?.(`message is not valid in parse_mode ${attempt.config.parseMode}: ${result.error}`)

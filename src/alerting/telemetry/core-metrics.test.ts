@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
-import { notificationWith } from '../../../test/support/delivery.ts'
+import { notificationWith, sampleAlert } from '../../../test/support/delivery.ts'
 import { type ServerMetricsOptions, serverMetrics } from '../../../test/support/server-metrics.ts'
 import type { TocsinEvent } from '../../model/events/event.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
+import { LabelSet } from '../../model/labels/label-set.ts'
 import { MetricRegistry } from '../../platform/telemetry/metric-registry.ts'
 import { readBuildInfo } from '../../platform/version.ts'
 
@@ -73,7 +74,12 @@ test.each<[series: string, before: number | undefined, events: readonly TocsinEv
     [{ type: 'alerts received', firing: 3, resolved: 1, apiVersion: 'v2' }],
     1,
   ],
-  ['alertmanager_alerts_invalid_total{version="v2"}', 0, [{ type: 'alert invalid', apiVersion: 'v2', reason: 'x' }], 1],
+  [
+    'alertmanager_alerts_invalid_total{version="v2"}',
+    0,
+    [{ type: 'alert invalid', apiVersion: 'v2', alert: sampleAlert({ labels: LabelSet.empty }), reason: 'x' }],
+    1,
+  ],
   ['alertmanager_alerts_limited_total', undefined, [{ type: 'alert limited', alertname: 'X' }], 1],
   [
     'alertmanager_alerts_subscriber_channel_writes_total{subscriber="dispatcher"}',

@@ -10,6 +10,11 @@ import { zeroTimestamp } from '../../model/time/instant.ts'
 import { Logger, type LogLevel } from '../../platform/telemetry/logger.ts'
 import { logEvents } from './log-events.ts'
 
+function invalidAlert(labels: Record<string, string>, times = {}): TocsinEvent {
+  const alert = sampleAlert({ labels: LabelSet.fromRecord(labels), ...times })
+  return { type: 'alert invalid', apiVersion: 'v2', alert, reason: 'wrong' }
+}
+
 const labels = LabelSet.fromRecord({ alertname: 'Down', job: 'db' })
 const alert = sampleAlert({ labels })
 const notification = notificationWith({ flush: 3, alerts: [alert] })
@@ -165,14 +170,22 @@ test.each<[what: string, events: readonly TocsinEvent[], lines: readonly string[
   ],
   [
     'errors of clients: at most one line in ten seconds',
+    [invalidAlert({}), invalidAlert({}), { type: 'alert limited', alertname: 'Down' }],
     [
-      { type: 'alert invalid', apiVersion: 'v2', reason: 'no labels' },
-      { type: 'alert invalid', apiVersion: 'v2', reason: 'no labels' },
-      { type: 'alert limited', alertname: 'Down' },
+      'level=WARN msg="Invalid alert refused" err=wrong alertname="" labels={}',
+      'level=WARN msg="Alert dropped, --alerts.per-alertname-limit is reached" alertname=Down',
+    ],
+  ],
+  [
+    'an invalid alert: its name, the start of its labels, and times in the wrong order',
+    [
+      invalidAlert(
+        { alertname: 'Down', path: 'x'.repeat(300) },
+        { startsAt: { at: 2, text: 'two' }, endsAt: { at: 1, text: 'one' } },
+      ),
     ],
     [
-      'level=WARN msg="Invalid alert refused" err="no labels"',
-      'level=WARN msg="Alert dropped, --alerts.per-alertname-limit is reached" alertname=Down',
+      `level=WARN msg="Invalid alert refused" err=wrong alertname=Down labels="{path=\\"${'x'.repeat(200)}\\"}" startsAt=two endsAt=one`,
     ],
   ],
   ['silences: not at info', [{ type: 'silence set', silence, previous: undefined }], []],

@@ -3,6 +3,7 @@
 import type { ClientRef, EventOf } from '../../model/events/event.ts'
 import type { EventBus, Listeners } from '../../model/events/event-bus.ts'
 import { type IntegrationRef, integrationFields, integrationName } from '../../model/integration-name.ts'
+import { alertNameLabel, LabelSet } from '../../model/labels/label-set.ts'
 import type { Silence } from '../../model/silence.ts'
 import { second } from '../../model/time/instant.ts'
 import type { Logger } from '../../platform/telemetry/logger.ts'
@@ -160,13 +161,24 @@ function logRefusals({ logger }: LogListenerOptions): Listeners {
       const message = 'Firing alerts arrive after their end: the clock of this server or of a client is wrong'
       ended.warn(message, { difference: `${behind / second}s` })
     },
-    'alert invalid': ({ reason }) => {
-      invalid.warn('Invalid alert refused', { err: reason })
+    'alert invalid': ({ alert: { labels, startsAt, endsAt }, reason }) => {
+      const times = endsAt.at < startsAt.at ? { startsAt: startsAt.text, endsAt: endsAt.text } : {}
+      invalid.warn('Invalid alert refused', { err: reason, ...describeLabels(labels), ...times })
     },
     'alert limited': ({ alertname }) => {
       const message = 'Alert dropped, --alerts.per-alertname-limit is reached'
       limited.warn(message, { alertname })
     },
+  }
+}
+
+/** Cuts the labels, because an alert may be invalid just for its size. */
+function describeLabels(labels: LabelSet): Record<string, unknown> {
+  const cut = (text: string): string => text.slice(0, 200).toWellFormed()
+  const others = labels.names.slice(0, 30).filter((name) => name !== alertNameLabel)
+  return {
+    alertname: cut(labels.get(alertNameLabel)),
+    labels: LabelSet.fromEntries(others.map((name) => [cut(name), cut(labels.get(name))])),
   }
 }
 

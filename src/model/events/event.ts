@@ -52,7 +52,7 @@ export interface ClientRef {
 
 export type TocsinEvent =
   | { readonly type: 'alerts received'; readonly firing: number; readonly resolved: number; readonly apiVersion: 'v2' }
-  | { readonly type: 'alert invalid'; readonly apiVersion: 'v2'; readonly reason: string }
+  | { readonly type: 'alert invalid'; readonly apiVersion: 'v2'; readonly alert: Alert; readonly reason: string }
   | DeliveryEvent
   | InterventionEvent
   | { readonly type: 'alert limited'; readonly alertname: string }

@@ -19,10 +19,14 @@ export interface IngestContext {
   readonly resolveTimeout: Duration
 }
 
+interface InvalidAlert {
+  readonly alert: Alert
+  readonly reason: string
+}
+
 export interface BuiltAlerts {
   readonly valid: readonly Alert[]
-  /** One error message for each invalid alert. */
-  readonly errors: readonly string[]
+  readonly invalid: readonly InvalidAlert[]
   /**
    * How many alerts are firing. Invalid alerts are included, because Alertmanager counts alerts before it validates
    * them.
@@ -59,7 +63,7 @@ export class AlertBuilder {
     const receivedAt = localTimestampOf(now)
     const timeoutAt = localTimestampOf(now + resolveTimeout)
     const valid: Alert[] = []
-    const errors: string[] = []
+    const invalid: InvalidAlert[] = []
     let firing = 0
     for (const item of posted) {
       const endsAt = item.endsAt ?? timeoutAt
@@ -74,11 +78,11 @@ export class AlertBuilder {
         timeout: item.endsAt === undefined,
       }
       if (endsAt.at > now) firing++
-      const error = this.#validate(alert)
-      if (error === undefined) valid.push(alert)
-      else errors.push(error)
+      const reason = this.#validate(alert)
+      if (reason === undefined) valid.push(alert)
+      else invalid.push({ alert, reason })
     }
-    return { valid, errors, firing }
+    return { valid, invalid, firing }
   }
 
   #intern({ labels, annotations, generatorURL }: PostedAlert): Pick<Alert, 'labels' | 'annotations' | 'generatorURL'> {

@@ -56,14 +56,14 @@ export class PostAlertsHandler {
   #store(posted: readonly PostedAlert[]): StoredPart {
     const { clock, bus } = this.#deps
     const { resolveTimeout } = this.#deps.config().global
-    const { valid, errors, firing } = this.#builder.build(posted, { now: clock.now(), resolveTimeout })
+    const { valid, invalid, firing } = this.#builder.build(posted, { now: clock.now(), resolveTimeout })
     bus.emit({ type: 'alerts received', firing, resolved: posted.length - firing, apiVersion: 'v2' })
-    for (const reason of errors) bus.emit({ type: 'alert invalid', apiVersion: 'v2', reason })
+    for (const each of invalid) bus.emit({ type: 'alert invalid', apiVersion: 'v2', ...each })
     const failure = this.#put(valid).then(
       () => undefined,
       (error: unknown) => errorResponse(statusOfFailedWrite(error), reportIfBug(error, 'POST /api/v2/alerts')),
     )
-    return { errors, failure }
+    return { errors: invalid.map(({ reason }) => reason), failure }
   }
 
   /**

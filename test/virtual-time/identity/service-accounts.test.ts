@@ -75,6 +75,11 @@ describe.each(['issuer', 'api_server'])('with %s', (by) => {
   })
 })
 
+verifying('issuer')('a token from the future is refused with the remedy', async ({ cluster: { issuer, whoAmI } }) => {
+  const token = await issuer.sign({ ...account, nbf: Date.now() / 1000 + 3600 })
+  expect((await whoAmI(bearer(token))).text).toContain('not valid yet: compare the clock')
+})
+
 verifying('issuer')('forged tokens are refused', async ({ cluster: { issuer, status } }) => {
   for (const [name, forge] of Object.entries(forgeries)) expect(await status(forge(issuer, account)), name).toBe(401)
   expect(await status(issuer.sign({ ...account, exp: undefined }))).toBe(401)

@@ -84,6 +84,17 @@ describe('a login', () => {
   })
 
   test.each([
+    ['an HMAC with the public key', ['HS256'], 'choose a signing key'],
+    ['an HMAC with the public key', ['RS256'], 'choose a signing key'],
+    ['a start in the future', ['ES256'], 'not valid yet: compare the clock'],
+    ['an expiry in the past', ['ES256'], 'expired already: compare the clock'],
+  ])('says what to do about %s if the provider offers %s', async (name, algorithms, remedy) => {
+    issuer.more.metadata = { id_token_signing_alg_values_supported: algorithms }
+    const response = await logIn(ada, { issue: (claims) => forgeries[name]!(issuer, claims) })
+    expect(response).toMatchObject({ status: 403, text: expect.stringContaining(remedy) })
+  })
+
+  test.each([
     [{ nonce: 'of another login' }, 'nonce'],
     [{ email_verified: false }, 'has not verified the address ada@example.com. An admin can have the provider mark it'],
     [{ email_verified: undefined }, 'has not verified'],

@@ -5,7 +5,7 @@ import { isJsonObject } from '../../../formats/go/json-object.ts'
 import { minute, second } from '../../../model/time/instant.ts'
 import { type AuthenticationFailure, type Identity, invalidCredentials } from '../identity.ts'
 import { type ProviderClient, ProviderError } from '../provider/provider-client.ts'
-import { describeTokenError, TokenVerifier } from '../provider/token-verifier.ts'
+import { compareClocks, describeTokenError, TokenVerifier } from '../provider/token-verifier.ts'
 import type { RoleBinding } from '../schema/identity-schema.ts'
 import { describeOverage, userOf } from './claims.ts'
 import { maxCookieSize } from './cookies.ts'
@@ -120,7 +120,7 @@ export class OidcLogin {
     if (!isJsonObject(events) || !isJsonObject(events[logoutEvent]) || nonce !== undefined)
       return 'the token is not a logout token'
     if (typeof sid !== 'string' && typeof sub !== 'string') return 'the token has neither sid nor sub'
-    if (Math.abs(clock.now() - iat * second) > maxDelay) return 'the token was not issued recently'
+    if (Math.abs(clock.now() - iat * second) > maxDelay) return `the token was not issued recently: ${compareClocks}`
     if (this.#usedLogoutTokens.get(jti)) return 'the token was already used'
     this.#usedLogoutTokens.set(jti, true)
     await logouts.add(typeof sid === 'string' ? `sid ${sid}` : `sub ${sub}`)

@@ -1,11 +1,12 @@
 // The protocol between Tocsin and an OpenID provider: the authorization code flow with PKCE, and the URL of the
 // provider's logout.
 
+import { errors } from 'jose'
 import * as openid from 'openid-client'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
 import type { ProviderClient } from '../provider/provider-client.ts'
 import { throttledLoad } from '../provider/throttled-load.ts'
-import type { TokenVerifier } from '../provider/token-verifier.ts'
+import { compareClocks, lacksSigningKey, type TokenVerifier } from '../provider/token-verifier.ts'
 import { isSecureUrl } from '../schema/credential-fields.ts'
 import type { OidcConfig } from '../schema/oidc-schema.ts'
 import { type Claims, isComplete } from './claims.ts'
@@ -132,5 +133,14 @@ export function describeLoginError(error: unknown): string {
   if (error instanceof openid.AuthorizationResponseError || error instanceof openid.ResponseBodyError)
     return `The identity provider has refused the login${/^[a-z_]{1,32}$/.test(error.error) ? `: ${error.error}` : ''}.`
   const cause = error instanceof openid.ClientError && error.cause instanceof Error ? error.cause : error
-  return `The response of the identity provider is invalid: ${(cause as Error).message.slice(0, 200)}.`
+  return `The response of the identity provider is invalid: ${whyInvalid(cause as Error)}.`
+}
+
+/** openid-client checks the algorithm and the times of an ID token first, and puts the details into `cause`. */
+function whyInvalid(error: Error): string {
+  if (error instanceof errors.JOSEAlgNotAllowed) return lacksSigningKey
+  const { claim, header } = (error.cause ?? {}) as { readonly claim?: string; readonly header?: { alg?: unknown } }
+  if (claim === 'nbf') return `the token is not valid yet: ${compareClocks}`
+  if (claim === 'exp') return `the token has expired already: ${compareClocks}`
+  return /^(?:HS\d+|none)$/.test(String(header?.alg)) ? lacksSigningKey : error.message.slice(0, 200)
 }

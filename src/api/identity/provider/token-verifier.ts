@@ -74,10 +74,18 @@ export class TokenVerifier {
   }
 }
 
+/** The remedy for a new token whose times are not those of the present. */
+export const compareClocks = "compare the clock of Tocsin's machine with the issuer's"
+
+/** Why a token with HS256, or without a signature, is refused. */
+export const lacksSigningKey =
+  'the token is not signed with a private key: if the issuer uses HS256, as authentik does without a signing key, choose a signing key there'
+
 /** Says why `verify` has refused a token, without quoting any part of it. */
 export function describeTokenError(error: unknown): string {
   if (error instanceof errors.JWTExpired) return 'the token has expired'
+  if (error instanceof errors.JOSEAlgNotAllowed) return lacksSigningKey
   if (!(error instanceof errors.JWTClaimValidationFailed)) return 'the token is not signed by the issuer'
-  if (error.claim === 'nbf') return 'the token is not valid yet'
+  if (error.claim === 'nbf') return `the token is not valid yet: ${compareClocks}`
   return error.claim === 'aud' ? 'the token is for another audience' : `the claim ${error.claim} is missing or wrong`
 }

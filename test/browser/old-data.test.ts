@@ -5,11 +5,10 @@
 
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { openPage, type PageFixture, pageFixture } from '../support/page-fixture.ts'
-import { startProcess } from '../support/processes/child-process.ts'
 import { freePort } from '../support/processes/free-port.ts'
-import { scratchDirectory } from '../support/scratch-directory.ts'
+import { startNginx } from '../support/processes/nginx.ts'
 import { roundRobinProxy } from '../support/servers/round-robin-proxy.ts'
 
 const configuration = `
@@ -26,18 +25,9 @@ beforeAll(async () => {
   fixture = resources.use(await pageFixture({ configuration }))
   await fixture.fire({ labels: { alertname: 'DiskFull', severity: 'critical' } })
   upstream = resources.use(await roundRobinProxy([fixture.router.url]))
-  const scratch = resources.use(await scratchDirectory())
-  const address = `127.0.0.1:${await freePort()}`
-  const folders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((name) => `${name}_temp_path ${name};`)
-  const file = await scratch.write(
-    'nginx.conf',
-    `daemon off; master_process off; pid nginx.pid; events {}
-http { access_log off; ${folders.join(' ')}
-  server { listen ${address}; location / { proxy_pass ${upstream.url}; proxy_buffering off; } } }`,
-  )
-  resources.use(startProcess(['/usr/sbin/nginx', '-e', 'stderr', '-p', scratch.path, '-c', file]))
-  url = `http://${address}`
-  await vi.waitFor(() => fetch(`${url}/-/ready`), { timeout: 30_000 })
+  const port = await freePort()
+  resources.use(await startNginx(port, `location / { proxy_pass ${upstream.url}; proxy_buffering off; }`))
+  url = `http://127.0.0.1:${port}`
 })
 
 beforeEach(() => {

@@ -13,6 +13,7 @@ import { serverCommand } from '../support/processes/alert-router.ts'
 import { openBrowser } from '../support/processes/browser.ts'
 import { run, startProcess } from '../support/processes/child-process.ts'
 import { freePort } from '../support/processes/free-port.ts'
+import { startNginx } from '../support/processes/nginx.ts'
 import { startPrometheusWith } from '../support/processes/prometheus.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { openWebhookSink } from '../support/servers/webhook-sink.ts'
@@ -46,16 +47,7 @@ test('behind nginx and logins, Prometheus posts and scrapes, the heartbeat arriv
   const defaults = await scratch.write('etc/default/tocsin', 'TOCSIN_FLAGS=\n')
   await shell(flags)
 
-  const folders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((name) => `${name}_temp_path ${name};`)
-  const startNginx = async (inServer = '', outside = '') => {
-    const nginxFile = await scratch.write(
-      'nginx.conf',
-      `daemon off; master_process off; pid nginx.pid; events {}
-http { access_log off; ${folders.join(' ')} ${outside} server { listen 127.0.0.1:${proxyPort}; ${inServer} } }`,
-    )
-    return stack.use(startProcess(['/usr/sbin/nginx', '-e', 'stderr', '-p', scratch.path, '-c', nginxFile]))
-  }
-  const nginx = await startNginx(location)
+  const nginx = stack.use(await startNginx(proxyPort, location))
 
   const [prometheusHash = '', backupHash = ''] = (await shell(tokens)).match(/\w{64}/g) ?? []
   const hashes = { PASSWORD_HASH: hashSync('secret', 4), PROMETHEUS_HASH: prometheusHash, ADMIN_HASH: backupHash }
@@ -132,7 +124,7 @@ http { access_log off; ${folders.join(' ')} ${outside} server { listen 127.0.0.1
   await first.stop()
   expect((await send('GET /api/v2/silences', ada)).status).toBe(502)
   await nginx[Symbol.asyncDispose]()
-  await startNginx(location?.replace(/proxy_pass.*/, `${toReplicas}`), upstream)
+  stack.use(await startNginx(proxyPort, location?.replace(/proxy_pass.*/, `${toReplicas}`), upstream))
   await expect.poll(silences).toMatchObject([{ id: saved.id }])
   const login = external.replace('//', '//ada:secret@')
   expect(await run([...serverCommand, 'ack', 'Watchdog', `--alertmanager.url=${login}`])).toMatchObject({ code: 0 })

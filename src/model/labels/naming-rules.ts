@@ -99,11 +99,11 @@ function mentionedNameOrId({ host }: Choice, { evident }: Evidence): Partial<Cho
   return { host: [...new Set([...host, ...evident.filter((name) => name === 'name' || name === 'id')])] }
 }
 
-/** `pod` is the exporter's in the first alert, but another one is about `pod=api-0`. */
-function objectsOfOthers({ host }: Choice, { sets, candidates, rank }: Evidence): Partial<Choice> {
+/** `pod` is the exporter's in the first alert, but another one is about `pod=api-0`. The same goes for `instance`. */
+function objectsOfOthers({ host }: Choice, { sets, rank }: Evidence): Partial<Choice> {
   const isObject = (name: string): boolean =>
     sets.some((each) => each.get(name) !== '' && !isExporterLabel(name, each) && objectOf(each) === name)
-  return { host: [...host, ...candidates.filter((name) => rank(name) === Rank.exporters && isObject(name))] }
+  return { host: [...host, ...['pod', 'instance'].filter((name) => rank(name) === Rank.exporters && isObject(name))] }
 }
 
 /** Two alerts on `db-1` are `db-1 /` and `db-1 /var`. The host and the places are shown anyway, so they go first. */

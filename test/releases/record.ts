@@ -1,4 +1,4 @@
-// `npm run record-release -- COMMIT`: builds a commit, adds its public surface to surface.txt, and records two data
+// `npm run record-release -- COMMIT`: builds a commit, writes its public surface to surface.txt, and records two data
 // directories that it has written.
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -10,7 +10,7 @@ import { declaredSurface } from './declared-surface.ts'
 import { coverWithinBounds, type Installation, install, interrupt, resolveUnclearly, use } from './installation.ts'
 import { observedSurface } from './observed-surface.ts'
 import { storeRareRecords } from './rare-records.ts'
-import { buildRelease, type Checkout, mustRun, recordedSurface, recordings, surfaceFile, today } from './release.ts'
+import { buildRelease, type Checkout, mustRun, recordings, surfaceFile, today } from './release.ts'
 import { burstSize, mailPort, readStoredState, type StateRecording, signals } from './stored-state.ts'
 
 const say = (text: string) => process.stderr.write(`${text}\n`)
@@ -24,7 +24,7 @@ mkdirSync(folder, { recursive: true })
 say('recording the public surface')
 // What only one of two runs shows depends on chance.
 const observed = new Set(await observedSurface(release)).intersection(new Set(await observedSurface(release)))
-const surface = new Set([...recordedSurface(), ...observed, ...(await declaredSurface(release))])
+const surface = new Set([...observed, ...(await declaredSurface(release))])
 writeFileSync(surfaceFile, `${[...surface].sort().join('\n')}\n`)
 for (const signal of signals) {
   say(`recording a data directory after ${signal}`)

@@ -10,7 +10,7 @@ const project = join(import.meta.dirname, '../..')
 /** Has a folder `VERSION-COMMIT` for each release. */
 export const recordings = join(import.meta.dirname, 'recorded')
 
-/** Has every line of the public surface that any release has had. */
+/** Has the public surface of the last release, one line for each thing that a program may rely on. */
 export const surfaceFile = join(import.meta.dirname, 'surface.txt')
 
 /** Returns the lines of `surfaceFile`. */

@@ -1,25 +1,24 @@
-// A program that was written against a release keeps working: today's public surface has every line of surface.txt.
-// If this fails, restore the name beside the new one (deprecated-names.ts). Do not remove a line from that file.
+// A program that follows the last release's manual keeps working: today's public surface has every line of surface.txt.
+// If this fails, restore the name. If users gain by its removal, write "`NAME` is gone" and what to do instead under
+// "Upgrading" in CHANGELOG.md. Do not edit surface.txt.
 
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
 import { declaredSurface } from './declared-surface.ts'
 import { observedSurface } from './observed-surface.ts'
 import { recordedSurface, today } from './release.ts'
+import { unannouncedChanges } from './unannounced-changes.ts'
 
-/** Wrong results of a release that have been corrected, each with its reason. */
-const corrected: Readonly<Record<string, string>> = {
-  'tocsin template render --template.text= exits with 1': 'amtool and the release before it exit with 0',
-  'flag of serve: --history.retention has the default 30d': 'the report of last month needs 40 days',
-}
-
+const changelog = readFileSync(join(today.directory, 'CHANGELOG.md'), 'utf8')
 let surface: ReadonlySet<string>
 
 beforeAll(async () => {
   surface = new Set((await Promise.all([declaredSurface(today), observedSurface(today)])).flat())
 }, 300_000)
 
-test('everything that a release has had is still there', () => {
+test('everything that the last release has is still there, or has an upgrade step', () => {
   const recorded = recordedSurface()
   expect(recorded.length).toBeGreaterThan(10_000)
-  expect(recorded.filter((line) => !surface.has(line) && !(line in corrected))).toEqual([])
+  expect(unannouncedChanges(recorded, surface, changelog)).toEqual([])
 })

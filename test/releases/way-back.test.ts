@@ -1,4 +1,4 @@
-// A release and today's server take turns in one data directory, and the last release forms a cluster with it.
+// The last release and today's server take turns in one data directory, and form a cluster.
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
@@ -11,61 +11,55 @@ import { install, use } from './installation.ts'
 import { hasCommit, recordedReleases, sourcesOf, today } from './release.ts'
 import { readStoredState } from './stored-state.ts'
 
-/** The first release of each version of `silences.db` and `alerts.db`. */
-const firstOfTheirVersion = ['0.1.0-55fe94f9', '0.1.0-6e0c822b', '0.2.0-976aa1a7']
+const commit = recordedReleases().at(-1)?.split('-').at(-1) ?? ''
 
-test.for([...firstOfTheirVersion, ...recordedReleases().slice(-1)])(
-  '%s refuses a directory that today has migrated, or has all of it',
-  async (name, { skip }) => {
-    const commit = name.slice(name.lastIndexOf('-') + 1)
-    skip(!(await hasCommit(commit)), 'the clone does not have the commit of the release')
-    const release = await sourcesOf(commit)
-    await using scratch = await scratchDirectory()
-    const flags = async () => [
-      '--storage.path=data',
-      `--web.listen-address=127.0.0.1:${await freePort()}`,
-      '--cluster.listen-address=',
-    ]
-    const stateOf = async (program: readonly string[]) => {
-      const all = await flags()
-      await using server = startProcess([...program, ...all], { cwd: scratch.path })
-      const listens = await server.printed(/Listening/).then(
-        () => true,
-        () => false,
-      )
-      if (!listens) return { ...(await server.exited), output: server.output() }
-      const origin = `http://${all[1]?.split('=')[1]}`
-      const state = await readStoredState((path) =>
-        fetch(origin + path).then((response) => (response.ok ? response.json() : undefined)),
-      )
-      await server.stop()
-      // A server salvages the rows of a file that it takes for damaged, so its state would look complete.
-      expect(server.output()).not.toMatch(/Damaged data quarantined|Storage failed/)
-      const { alerts, silences, acknowledgements, overrides, schedules } = state
-      const compared = Object.entries({ alerts, silences, acknowledgements, overrides, schedules })
-      return Object.fromEntries(compared.filter(([, body]) => body !== undefined))
-    }
-    await using server = await install(release, scratch.path)
-    await use(server, scratch.path)
-    await server.process.stop()
-    const state = await stateOf(release.program)
-    expect(state).toMatchObject({
-      alerts: { length: server.hasOverrides ? 12 : server.hasRota ? 10 : 9 },
-      silences: expect.any(Array),
-      ...(server.hasAdditions && { acknowledgements: { length: 1 }, schedules: { length: 1 } }),
-      ...(server.hasOverrides && { overrides: { length: 1 } }),
-    })
-    expect(await stateOf(today.program)).toMatchObject(state)
-    const back = await stateOf(release.program)
-    if ('code' in back)
-      expect(back).toMatchObject({ code: 1, output: expect.stringContaining('start the newer version') })
-    else expect(back).toEqual(state)
-    expect(await stateOf(today.program)).toMatchObject(state)
-  },
-)
+test('the last release refuses a directory that today has migrated, or has all of it', async ({ skip }) => {
+  skip(!(await hasCommit(commit)), 'the clone does not have the commit of the release')
+  const release = await sourcesOf(commit)
+  await using scratch = await scratchDirectory()
+  const flags = async () => [
+    '--storage.path=data',
+    `--web.listen-address=127.0.0.1:${await freePort()}`,
+    '--cluster.listen-address=',
+  ]
+  const stateOf = async (program: readonly string[]) => {
+    const all = await flags()
+    await using server = startProcess([...program, ...all], { cwd: scratch.path })
+    const listens = await server.printed(/Listening/).then(
+      () => true,
+      () => false,
+    )
+    if (!listens) return { ...(await server.exited), output: server.output() }
+    const origin = `http://${all[1]?.split('=')[1]}`
+    const state = await readStoredState((path) =>
+      fetch(origin + path).then((response) => (response.ok ? response.json() : undefined)),
+    )
+    await server.stop()
+    // A server salvages the rows of a file that it takes for damaged, so its state would look complete.
+    expect(server.output()).not.toMatch(/Damaged data quarantined|Storage failed/)
+    const { alerts, silences, acknowledgements, overrides, schedules } = state
+    return { alerts, silences, acknowledgements, overrides, schedules }
+  }
+  await using server = await install(release, scratch.path)
+  await use(server, scratch.path)
+  await server.process.stop()
+  const state = await stateOf(release.program)
+  expect(state).toMatchObject({
+    alerts: { length: 12 },
+    silences: expect.any(Array),
+    acknowledgements: { length: 1 },
+    schedules: { length: 1 },
+    overrides: { length: 1 },
+  })
+  expect(await stateOf(today.program)).toMatchObject(state)
+  const back = await stateOf(release.program)
+  if ('code' in back)
+    expect(back).toMatchObject({ code: 1, output: expect.stringContaining('start the newer version') })
+  else expect(back).toEqual(state)
+  expect(await stateOf(today.program)).toMatchObject(state)
+})
 
 test('a cluster of the last release and today loses no page, also after both were down', async ({ skip }) => {
-  const commit = recordedReleases().at(-1)?.split('-').at(-1) ?? ''
   skip(!(await hasCommit(commit)), 'the clone does not have the commit of the release')
   await using scratch = await scratchDirectory()
   await using sink = await openWebhookSink()

@@ -6,7 +6,6 @@ import type { ResponseDescription, RouteDescription } from '../../src/api/api-ro
 import { WireLogout } from '../../src/api/tocsin/schema.ts'
 import type * as w from '../../src/api/wire.ts'
 import { WireRecurrence } from '../../src/features/schedules/schema.ts'
-import { deprecatedFields } from '../../src/model/deprecated-names.ts'
 import { readBuildInfo } from '../../src/platform/version.ts'
 import { securedServer } from '../../test/support/identity/secured-server.ts'
 
@@ -101,7 +100,7 @@ class Components {
       overrideRef: ({ valibotSchema }) => reference(v.getTitle(valibotSchema)),
       overrideAction: ({ valibotAction, jsonSchema: { title = '', ...named } }) => {
         if (valibotAction.type !== 'title') return undefined
-        this.schemas[title] = withOldNames(named, Reflect.get(deprecatedFields, title) ?? {})
+        this.schemas[title] = named
         return { $ref: reference(title) }
       },
     })
@@ -111,16 +110,4 @@ class Components {
 
 function reference(name: string | undefined): string {
   return `#/components/schemas/${name}`
-}
-
-function withOldNames(schema: JsonSchema, fields: Readonly<Record<string, string>>): JsonSchema {
-  for (const [old, name] of Object.entries(fields)) {
-    const { properties = {}, required = [] } = schema
-    properties[old] = Object.assign({}, properties[name], {
-      deprecated: true,
-      description: `The old name of \`${name}\`.`,
-    })
-    if (required.includes(name)) required.push(old)
-  }
-  return schema
 }

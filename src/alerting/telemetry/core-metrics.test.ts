@@ -58,7 +58,6 @@ async function value(metrics: MetricRegistry, series: string): Promise<number | 
 
 test.each<[series: string, before: number | undefined, events: readonly TocsinEvent[], after: number]>([
   ['tocsin_assertions_failed_total', 0, [{ type: 'assertion failed', claim: 'it holds' }], 1],
-  ['tocsin_storage_files_set_aside_total', 0, [{ type: 'storage quarantined', file: 'a', to: 'b', error: '' }], 1],
   [
     'alertmanager_alerts_received_total{status="firing",version="v2"}',
     0,

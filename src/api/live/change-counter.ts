@@ -1,7 +1,6 @@
 // Summarizes the events of a short time in one small message, which has counts and the ids of a few silences.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
-import { withDeprecatedFields } from '../../model/deprecated-names.ts'
 import type { TocsinEvent } from '../../model/events/event.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { WireChange } from '../tocsin/schema.ts'
@@ -166,9 +165,7 @@ export class ChangeCounter {
     this.#config = undefined
     this.#hasClusterChanged = false
     return {
-      ...(alerts.fired + alerts.resolved + alerts.changed > 0
-        ? { alerts: withDeprecatedFields('AlertChanges', alerts) }
-        : {}),
+      ...(alerts.fired + alerts.resolved + alerts.changed > 0 ? { alerts } : {}),
       ...actions,
       ...(ids.size > 0 ? { silences: { count: ids.size, ids: ids.size > maxSilenceIds ? [] : [...ids] } } : {}),
       ...(schedules > 0 ? { schedules } : {}),

@@ -51,10 +51,7 @@ test('twenty thousand changes become one small message', async () => {
   await clock.advance(second)
   expect(await read()).toEqual([
     hello,
-    [
-      'change',
-      { now: expect.any(String), alerts: { fired: 20_000, resolved: 0, changed: 0, began: 20_000, ended: 0 } },
-    ],
+    ['change', { now: expect.any(String), alerts: { fired: 20_000, resolved: 0, changed: 0 } }],
   ])
 })
 
@@ -72,10 +69,7 @@ test('resolving, firing again and new annotations are changes; a resend is not',
   // An alert that is already resolved when it is first received does not count as a change.
   change(resolved)
   await clock.advance(second)
-  expect((await read()).at(-1)).toMatchObject([
-    'change',
-    { alerts: { fired: 1, resolved: 1, changed: 1, began: 1, ended: 1 } },
-  ])
+  expect((await read()).at(-1)).toMatchObject(['change', { alerts: { fired: 1, resolved: 1, changed: 1 } }])
 })
 
 test('the first resend of a restored alert is a change: it confirms the alert', async () => {
@@ -84,10 +78,7 @@ test('the first resend of a restored alert is a change: it confirms the alert', 
   const alert = alertOf('a')
   bus.emit({ type: 'alert changed', alert, previous: alert, now: 0, isConfirmedAfterRestart: true })
   await clock.advance(second)
-  expect((await read()).at(-1)).toMatchObject([
-    'change',
-    { alerts: { fired: 0, resolved: 0, changed: 1, began: 0, ended: 0 } },
-  ])
+  expect((await read()).at(-1)).toMatchObject(['change', { alerts: { fired: 0, resolved: 0, changed: 1 } }])
 })
 
 test('changes of silences, groups, notifications and the configuration', async () => {

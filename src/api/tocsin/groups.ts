@@ -2,7 +2,6 @@
 
 import { compareUtf8 } from '../../formats/go/text/compare-utf8.ts'
 import { type Alert, compareAlerts } from '../../model/alert.ts'
-import { withDeprecatedFields } from '../../model/deprecated-names.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
@@ -170,12 +169,12 @@ function* furtherReceiversOf(
 /** The first fields of a WireGroups object, with or without a window. */
 function commonHead(deps: ApiDeps, { now, cursor }: { readonly now: Instant; readonly cursor: string }): object {
   const pendingSilences = deps.silences.count('pending')
-  return withDeprecatedFields('Groups', {
+  return {
     now: isoTime(now),
     cursor,
     activeSilences: deps.silences.count('active'),
     ...(pendingSilences > 0 && { pendingSilences }),
-  })
+  }
 }
 
 /** Returns when the last alert in the store ends or has ended. Undefined if the store has deleted all alerts. */

@@ -14,20 +14,16 @@ const healthy = {
 const at = Date.parse('2026-11-21T12:00:00.250Z')
 const now = new ManualClock().now()
 const damage = { file: 'a.db', to: 'a.db.corrupt-1', count: 1, error: 'damaged', recoveredRows: 3 }
-const wireDamage = { ...damage, at: '2026-11-21T12:00:00.250Z', rescued: 3 }
+const wireDamage = { ...damage, at: '2026-11-21T12:00:00.250Z' }
 
 test.each([
-  [
-    'no problems',
-    {},
-    { config: {}, storage: { directory: 'data/', quarantined: [], setAside: [], quarantinedFiles: [] } },
-  ],
+  ['no problems', {}, { config: {}, storage: { directory: 'data/', quarantined: [], quarantinedFiles: [] } }],
   [
     'a full disk',
     { problem: 'the disk is full' },
     {
       config: {},
-      storage: { directory: 'data/', problem: 'the disk is full', quarantined: [], setAside: [], quarantinedFiles: [] },
+      storage: { directory: 'data/', problem: 'the disk is full', quarantined: [], quarantinedFiles: [] },
     },
   ],
   [
@@ -38,7 +34,7 @@ test.each([
         loaded: { at: '2026-11-21T12:00:00.250Z', file: 'a.yml', warnings: ['w'] },
         refused: { at: '2026-11-21T12:00:00.250Z', file: 'a.yml', error: 'a.yml:1:2: no' },
       },
-      storage: { directory: 'data/', quarantined: [], setAside: [], quarantinedFiles: [] },
+      storage: { directory: 'data/', quarantined: [], quarantinedFiles: [] },
     },
   ],
   [
@@ -47,13 +43,13 @@ test.each([
     {
       clockDifference: 61,
       config: {},
-      storage: { directory: 'data/', quarantined: [], setAside: [], quarantinedFiles: [] },
+      storage: { directory: 'data/', quarantined: [], quarantinedFiles: [] },
     },
   ],
   [
     'clients that had another clock',
     { clockDifference: { at: now - 3_600_000, behind: 61_234 } },
-    { config: {}, storage: { directory: 'data/', quarantined: [], setAside: [], quarantinedFiles: [] } },
+    { config: {}, storage: { directory: 'data/', quarantined: [], quarantinedFiles: [] } },
   ],
   [
     'a quarantined file',
@@ -63,17 +59,16 @@ test.each([
       storage: {
         directory: 'data/',
         quarantined: [],
-        setAside: [],
         quarantinedFiles: [{ path: 'data/a.db.corrupt-1', at: '2026-11-21T12:00:00.250Z', bytes: 7 }],
       },
     },
   ],
   [
-    'quarantined rows, also under the deprecated names',
+    'quarantined rows',
     { quarantined: [{ ...damage, at }] },
     {
       config: {},
-      storage: { directory: 'data/', quarantined: [wireDamage], setAside: [wireDamage], quarantinedFiles: [] },
+      storage: { directory: 'data/', quarantined: [wireDamage], quarantinedFiles: [] },
     },
   ],
 ])('%s', async (_name, change, expected) => {

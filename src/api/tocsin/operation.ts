@@ -1,7 +1,6 @@
 // GET /api/tocsin/v1/operation: the state of the configuration, the cluster and the storage. /api/v2/status does not
 // include this state.
 
-import { withDeprecatedFields } from '../../model/deprecated-names.ts'
 import { type Duration, minute, second } from '../../model/time/instant.ts'
 import type { ApiDeps, ClusterView } from '../api-deps.ts'
 import type { Caller } from '../identity/caller.ts'
@@ -41,14 +40,12 @@ export function operationOf(deps: Pick<ApiDeps, 'clock' | 'cluster' | 'operation
       ...(areResourcesMissing && { areResourcesMissing }),
     },
     ...(cluster && { cluster: wireCluster(cluster) }),
-    storage: withDeprecatedFields('StorageState', {
+    storage: {
       directory,
       ...(problem === undefined ? {} : { problem }),
-      quarantined: quarantined.map((data) =>
-        withDeprecatedFields('QuarantinedData', { ...data, at: isoTime(data.at) }),
-      ),
+      quarantined: quarantined.map((data) => ({ ...data, at: isoTime(data.at) })),
       quarantinedFiles: quarantinedFiles.map((file) => ({ ...file, at: isoTime(file.at) })),
-    }),
+    },
   }
 }
 

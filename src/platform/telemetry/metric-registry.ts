@@ -1,7 +1,6 @@
 // The metrics that /metrics returns: Alertmanager's, with the same names and labels, and a few of our own. Counters
 // listen to the event bus. Gauges read the current state at each scrape.
 
-import { deprecatedMetrics } from '../../model/deprecated-names.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { BuildInfo } from '../version.ts'
 import { formatMetrics, type Metric, type MetricGroup } from './exposition.ts'
@@ -37,7 +36,7 @@ export class MetricRegistry implements Disposable {
 
   /** Starts to count events for these metrics. Earlier events are not counted. */
   add(...groups: readonly MetricGroup[]): void {
-    this.#metrics.push(...withDeprecatedNames(groups.flatMap(({ metrics }) => metrics)))
+    this.#metrics.push(...groups.flatMap(({ metrics }) => metrics))
     for (const { counts } of groups) this.#listening.defer(this.#bus.listen(counts))
   }
 
@@ -61,20 +60,6 @@ export class MetricRegistry implements Disposable {
     const body = (await formatMetrics(this.#metrics)) + (await this.#formatProcessMetrics())
     return { contentType: 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores', body }
   }
-}
-
-function withDeprecatedNames(metrics: readonly Metric[]): readonly Metric[] {
-  const copies = Object.entries(deprecatedMetrics).flatMap(([old, current]) =>
-    metrics
-      .filter(({ name }) => name === current)
-      .map((metric) => ({
-        ...metric,
-        name: old,
-        help: `Deprecated: use ${current}.`,
-        samples: () => metric.samples(),
-      })),
-  )
-  return [...metrics, ...copies]
 }
 
 function loadAtFirstScrape(): () => Promise<string> {

@@ -77,7 +77,7 @@ export function entryWith(
     ...(hold && { data: withHold(undefined, { dueAt: at('11:10'), hasIncident: false, sentAt: undefined, ...hold }) }),
   }
   const ended = withheld.map(({ labels }) => labels)
-  const data = new LastNotification(entry).dataIfResolved(ended, [])
+  const data = new LastNotification(entry).dataIfResolved(ended)
   return data ? { ...entry, data } : entry
 }
 

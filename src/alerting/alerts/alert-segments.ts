@@ -39,8 +39,7 @@ type StoredAlert = readonly [
   updatedAt: number,
   generatorURL: StoredText,
   timeout: 0 | 1,
-  /** Versions before 0.6 ignore this, and 0.6 needs a third number. */
-  extension?: readonly [originalEnd: number, resendDueAt: number, unused: number],
+  extension?: readonly [originalEnd: number, resendDueAt: number],
 ]
 
 type StoredPatch = readonly [endsAt: number, updatedAt: number, fingerprints: string]
@@ -83,7 +82,7 @@ function encode({ rows, patches, deleted }: Segment<Alert>): StoredSegment {
       timeout ? 1 : 0,
     ] as const
     previous = alert
-    return extension ? [...stored, [extension.originalEnd, extension.resendDueAt, 0]] : stored
+    return extension ? [...stored, [extension.originalEnd, extension.resendDueAt]] : stored
   })
   return { n: names.entries, t: times.entries, v: alerts, m: encodePatches(patches, times), g: deleted.join('') }
 }

@@ -27,12 +27,11 @@ interface Sources {
  */
 export function markWithheld(flushed: Notification, withheld: readonly Alert[], sources: Sources): void {
   const { alerts, now } = flushed
-  const firing = alerts.flatMap((alert) => (isResolvedAt(alert, now) ? [] : alert.labels))
+  const isFiring = alerts.some((alert) => !isResolvedAt(alert, now))
   const ended = withheld.map(({ labels }) => labels)
   // Without `send_resolved`, an entry also lists alerts that have resolved unsuppressed. If db-1 flaps while db-2 stays
   // down, db-1 must not be sent each time. So those alerts are marked only once the whole group has resolved.
-  const dataOf = (last: LastNotification) =>
-    firing.length > 0 ? last.dataIfResolved(ended, firing) : last.dataIfOnlyFiring([])
+  const dataOf = (last: LastNotification) => (isFiring ? last.dataIfResolved(ended) : last.dataIfOnlyFiring([]))
   for (const target of targetsOnAllPaths(flushed, sources)) mark(target, target.last && dataOf(target.last), sources)
 }
 

@@ -109,7 +109,7 @@ test('the summary of a digest is recognized although its labels change', () => {
 describe('an alert that has resolved while it was suppressed', () => {
   const notified = lastWith({ firing: both })
   const withData = (data: DeliveryData | undefined) => lastWith({ firing: both, data: data ?? {} })
-  const marked = withData(notified.dataIfResolved([labels], [other]))
+  const marked = withData(notified.dataIfResolved([labels]))
 
   test('is marked, and no other alert is', () => {
     const unlisted = deliveredAlert({ alertname: 'C' }).labels
@@ -118,16 +118,16 @@ describe('an alert that has resolved while it was suppressed', () => {
   })
 
   test('can be marked by naming those that still fire', () => {
-    expect(notified.dataIfOnlyFiring([other])).toEqual(notified.dataIfResolved([labels], [other]))
+    expect(notified.dataIfOnlyFiring([other])).toEqual(notified.dataIfResolved([labels]))
   })
 
   test('is not marked twice', () => {
-    expect([marked.dataIfResolved([labels], [other]), marked.dataIfOnlyFiring([other])]).toEqual([undefined, undefined])
+    expect([marked.dataIfResolved([labels]), marked.dataIfOnlyFiring([other])]).toEqual([undefined, undefined])
   })
 
   test('may be the last of its group', () => {
     expect(marked.allResolvedWhileSuppressed).toBe(false)
-    expect(withData(marked.dataIfResolved([other], [])).allResolvedWhileSuppressed).toBe(true)
+    expect(withData(marked.dataIfResolved([other])).allResolvedWhileSuppressed).toBe(true)
   })
 
   test('loses its mark when a digest sends it as firing, unlike the others', () => {

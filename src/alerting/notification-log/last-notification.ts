@@ -200,15 +200,11 @@ export class LastNotification {
   /**
    * Returns the data with which `resolvedWhileSuppressed` is also true of these alerts. Undefined if that is so
    * already.
-   * @param others further alerts of the group. An entry of another instance lists hashes, which are replaced by their
-   * fingerprints where possible, because version 0.6 knows only those.
    */
-  dataIfResolved(ended: readonly LabelSet[], others: readonly LabelSet[]): DeliveryData | undefined {
+  dataIfResolved(ended: readonly LabelSet[]): DeliveryData | undefined {
     const over = ended.filter((labels) => this.statusOf(labels) === 'firing' && !this.resolvedWhileSuppressed(labels))
     if (over.length === 0) return undefined
-    const fingerprints = new Map(others.map((labels) => [this.#identify(labels), labels.fingerprint]))
-    const before =
-      this.#subset('tocsinStillFiring') ?? new Set(this.#entry.firing.map((id) => fingerprints.get(id) ?? id))
+    const before = this.#subset('tocsinStillFiring') ?? this.#listed.firing
     const kept = before.difference(new Set(over.flatMap((labels) => [labels.fingerprint, this.#identify(labels)])))
     return { ...this.#entry.data, tocsinStillFiring: [...kept].join(' ') }
   }

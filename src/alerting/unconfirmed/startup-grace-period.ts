@@ -26,10 +26,9 @@ export interface GracePeriodOptions {
   readonly config: () => Pick<Config, 'inhibitRules'> | undefined
 }
 
-/** Says that a process has run with this data. Version 0.5 needs the fields `from` and `isOver`. */
+/** Says that a process has run with this data. Only the decoders need `from`, also that of 0.16. */
 type StartRow = Row & {
   readonly from: Instant
-  readonly isOver: boolean
   readonly firstRoundUntil?: Instant | undefined
 }
 
@@ -57,7 +56,7 @@ export class StartupGracePeriod {
     this.#options = options
     this.#table = storage.table('downtime', {
       survives: 'process crash',
-      decode: (row) => ({ ...(row as Row), ...v.parse(storedStart, row), isOver: true }),
+      decode: (row) => ({ ...(row as Row), ...v.parse(storedStart, row) }),
     })
     const [last] = this.#table.all()
     const own = Iterator.from(alerts.includingPendingResolves()).filter(
@@ -130,7 +129,7 @@ export class StartupGracePeriod {
 
   #record(firstRoundUntil?: Instant): void {
     const now = this.#options.clock.now()
-    const row = { key: 'last', updatedAt: now, expiresAt: Number.MAX_SAFE_INTEGER, from: now, isOver: true }
+    const row = { key: 'last', updatedAt: now, expiresAt: Number.MAX_SAFE_INTEGER, from: now }
     // The storage reports a failure itself.
     this.#table.put([{ ...row, firstRoundUntil }]).catch(() => undefined)
   }

@@ -24,7 +24,7 @@ const announcementDelay: Duration = 300 * millisecond
 /** How long after its end a resolved alert may still be of use for an instance that considers it firing. */
 const resolvedRetention: Duration = hour
 
-/** Takes the place of the end in the version of an unconfirmed alert. Version 0.6 does not fetch such an alert. */
+/** Takes the place of the end in the version of an unconfirmed alert. */
 const unconfirmed = 'unconfirmed'
 
 /** The parts of an alert's version. */

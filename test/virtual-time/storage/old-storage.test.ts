@@ -2,7 +2,7 @@
 // that version wrote.
 // @module-tag bulk
 
-import { chmodSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { describe, expect, test } from 'vitest'
@@ -109,27 +109,17 @@ test('version 2 is migrated, and stays as it was after another start', async () 
   expect(await stateIn(scratch.path)).toEqual(expected)
 })
 
-test.each(['new', 'migrated'])('a %s directory has files under the old names that version 2 refuses', async (kind) => {
+test.each(['new', 'migrated'])('a %s directory has no files under the old names', async (kind) => {
   await using scratch = await scratchDirectory()
   if (kind === 'migrated') writeVersion2(scratch.path)
-  const state = await stateIn(scratch.path)
-  for (const [name, mark] of Object.entries({ 'promised.db': 0x546370, 'hot.db': 0x546368 })) {
-    // These are the steps of that version, up to its refusal.
-    const database = new Database(join(scratch.path, name))
-    database.pragma('journal_mode = WAL')
-    const read = (pragma: string) => Number(database.pragma(pragma, { simple: true }))
-    expect(read('user_version')).toBeGreaterThan(2)
-    expect(read('application_id')).toBe(mark * 256 + read('user_version'))
-    database.close()
-  }
-  expect(await stateIn(scratch.path)).toEqual(state)
+  await stateIn(scratch.path)
+  expect(Object.keys(version2).filter((name) => existsSync(join(scratch.path, name)))).toEqual([])
 })
 
 describe('files of version 2 beside the current ones', () => {
   async function directoryWithBoth(oldFiles: (directory: string) => void) {
     const scratch = await scratchDirectory()
     await stateIn(scratch.path)
-    for (const name of Object.keys(version2)) rmSync(join(scratch.path, name))
     oldFiles(scratch.path)
     return scratch
   }
@@ -146,7 +136,6 @@ describe('files of version 2 beside the current ones', () => {
       new Database(join(directory, 'promised.db')).exec(`PRAGMA user_version = 2; ${table('silences')}`).close()
     })
     expect(await stateIn(scratch.path)).toMatchObject({ events: [] })
-    expect(statSync(join(scratch.path, 'promised.db')).size).toBe(512)
   })
 
   test('are quarantined if no row can be found in them', async () => {

@@ -15,7 +15,7 @@ import { dataFiles } from './data-files.ts'
 import type { Change } from './group-commit-queue.ts'
 import { IdleCheckpointer } from './idle-checkpointer.ts'
 import { IntervalSync, syncLog } from './interval-sync.ts'
-import { renameOldFiles, writePlaceholders } from './old-file-names.ts'
+import { renameOldFiles } from './old-file-names.ts'
 import { readAhead } from './read-ahead.ts'
 import { type CorruptRow, lockTimeoutAtStart, type ReadRow, SqliteFile, type WriteResult } from './sqlite-file.ts'
 
@@ -87,7 +87,6 @@ export class DiskFiles {
     const recovery = new FileRecovery(shared)
     this.#openFile('power loss', { isSynced: true, recovery })
     this.#openFile('process crash', { isSynced: sync === 'always', recovery })
-    writePlaceholders(directory)
     if (this.problem === undefined) recovery.finished()
   }
 

@@ -1,24 +1,23 @@
-// Up to schema version 2, the database files had other names. A Tocsin of that time would find no files in today's
-// directory, start empty, and notify of silenced alerts. So each old name keeps a placeholder: an empty database of the
-// current version, which that Tocsin refuses.
+// Up to schema version 2, the database files had other names. This module gives such files their current names.
 
-import { existsSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { Clock } from '../../event-loop/clock.ts'
-import { dataFileMode } from '../file-modes.ts'
 import { assertSoundHeaders, isRegularFile } from '../recovery/file-headers.ts'
 import { quarantineFile } from '../recovery/quarantine-file.ts'
 import { renameDurably } from '../recovery/rename-durably.ts'
 import { countRows, salvageRows } from '../recovery/salvage-rows.ts'
 import { StorageError } from '../storage-error.ts'
 import { sizeOf } from './data-directory.ts'
-import { type DataFile, dataFiles } from './data-files.ts'
+import { dataFiles } from './data-files.ts'
 import { openingErrorOf } from './opening-error.ts'
-import { markAsCurrent } from './schema.ts'
 
-/** A placeholder has one page of SQLite's smallest size, in bytes. Every real database is larger. */
+/**
+ * Directories of 0.16 and earlier have empty placeholders under the old names. These have one page of SQLite's smallest
+ * size, in bytes. Every real database is larger.
+ */
 const placeholderSize = 512
 
 /**
@@ -47,8 +46,7 @@ export function renameOldFiles(options: DirectoryOptions): void {
     .filter(({ from }) => mayHaveRows(from))
   const doubled = old.filter(({ from, to }) => existsSync(to) && hasRows(from, options))
   if (doubled.length > 0) {
-    // An old Tocsin has run here while there were no placeholders. Each state is a log of changes to itself, so they
-    // cannot be merged.
+    // An old Tocsin has run here after a newer one. Each state is a log of changes to itself, so they cannot be merged.
     const list = (key: 'from' | 'to'): string => doubled.map((paths) => paths[key]).join(' and ')
     throw new StorageError(
       'two states',
@@ -73,33 +71,6 @@ function hasRows(file: string, { bus, clock, lockTimeout }: DirectoryOptions): b
       bus.emit({ type: 'storage quarantined', file, to: quarantineFile(file, clock.now()), error, recoveredRows: 0 })
     return false
   })
-}
-
-/**
- * Writes the placeholders that are missing, in place of empty databases if there are any. Call `renameOldFiles` first.
- */
-export function writePlaceholders(directory: string): void {
-  for (const file of Object.values(dataFiles)) {
-    const oldPath = join(directory, file.oldName)
-    try {
-      if (!existsSync(join(directory, file.name)) || sizeOf(oldPath) === placeholderSize) continue
-      for (const suffix of suffixes) rmSync(oldPath + suffix, { force: true })
-      writeFileSync(oldPath, placeholderOf(file), { flush: true, mode: dataFileMode })
-    } catch {
-      // The directory cannot be written, which the next write of a row reports. The next start tries again.
-    }
-  }
-}
-
-function placeholderOf(file: DataFile): Buffer {
-  const database = new Database(':memory:')
-  try {
-    database.pragma(`page_size = ${placeholderSize}`)
-    markAsCurrent(database, file)
-    return database.serialize()
-  } finally {
-    database.close()
-  }
 }
 
 /** False for a placeholder, also for one that a power loss has left incomplete. */

@@ -94,15 +94,10 @@ export function migrate(database: Database.Database, file: DataFile): void {
       const version = versionOf(database)
       if (version === currentVersion) return
       for (const step of migrations.slice(version)) step(database)
-      markAsCurrent(database, file)
+      database.pragma(`user_version = ${currentVersion}`)
+      database.pragma(`application_id = ${applicationId(file, currentVersion)}`)
     })
     .immediate()
-}
-
-/** Writes the current schema version into the header of a file. */
-export function markAsCurrent(database: Database.Database, file: DataFile): void {
-  database.pragma(`user_version = ${currentVersion}`)
-  database.pragma(`application_id = ${applicationId(file, currentVersion)}`)
 }
 
 /** Creates the table with this name if it does not exist. */

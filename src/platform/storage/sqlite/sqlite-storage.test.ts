@@ -102,8 +102,6 @@ describe('fsync', () => {
       'alerts.db',
       'alerts.db-wal',
       'boot-id',
-      'hot.db',
-      'promised.db',
       'silences.db',
       'silences.db-wal',
     ])

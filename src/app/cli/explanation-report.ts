@@ -25,7 +25,7 @@ export function explanationReport(
   withLocalTimes: (text: string) => string,
   screen?: Screen,
 ): string {
-  const { at, fingerprint, labels, summary, flapping, config, routes, groups, notes = [] } = explanation
+  const { at, fingerprint, labels, flapping, config, routes, groups, notes = [] } = explanation
   const printable = (text: string): string => withLocalTimes(singleLine(text))
   const events = explanation.history.filter(({ kind }) => kind !== 'notification unnecessary').slice(0, maxEntries)
   const tree = routes === undefined ? [] : routeLines(routes, groups)
@@ -33,8 +33,7 @@ export function explanationReport(
     screen
       ? [`${alertTitle(labels)}  fingerprint ${fingerprint}`, ...labelLine(labels), `  as of ${printable(at)}`]
       : [`${singleLine(String(LabelSet.fromRecord(labels)))} at ${printable(at)}`, `fingerprint ${fingerprint}`],
-    // An earlier version of the server has only the summary.
-    (explanation.outcomes === undefined ? [summary] : alertSentences(explanation)).map(printable),
+    alertSentences(explanation).map(printable),
     outcomeLines(explanation, printable, screen),
     [
       ...notes,
@@ -58,7 +57,7 @@ function labelLine(labels: WireExplanation['labels']): readonly string[] {
 
 /** The details of a row are in lines of their own, so that a long error does not stretch the table. */
 function outcomeLines(
-  { outcomes = [], config, at }: WireExplanation,
+  { outcomes, config, at }: WireExplanation,
   printable: (text: string) => string,
   screen: Screen | undefined,
 ): readonly string[] {

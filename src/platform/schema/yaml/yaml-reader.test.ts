@@ -28,7 +28,6 @@ test.each([
   ["a:\n  b: 'c\n''d''\n''e'''\n  f: g\n", { a: { b: "c 'd' 'e'", f: 'g' } }],
   ['a:\n  b: "\\"c\\"\nd \\"e\\"\nf: g"\n  h: i\n', { a: { b: '"c" d "e" f: g', h: 'i' } }],
   ["a:\n  b: '''c''\nd: e'\n", { a: { b: "'c' d: e" } }],
-  ['a: "b\\"\nc: "d"\n', { a: 'b"', c: 'd' }],
   ['a: {b: \n\nc}\nd: e\n', { a: { b: 'c' }, d: 'e' }],
   ['a: b\n---\n{{{\n', { a: 'b' }],
   ['a: |\n  b\n  c', { a: 'b\nc' }],
@@ -54,6 +53,7 @@ test('parsing a long text in chunks gives the same result', () => {
 test.each([
   ['a: [b', 5, /YAML/],
   ['a: b: c', 3, /YAML/],
+  ['a: "b\\"\nc: "d"\n', 7, /Missing closing "quote/],
   ['a: *x', 3, /^unknown anchor$/],
   ['a: |x', 4, /^YAML: Block scalar header includes extra characters$/],
   ['a: "\\x"', 4, /^YAML: Invalid escape sequence$/],

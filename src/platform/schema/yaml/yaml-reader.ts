@@ -65,10 +65,8 @@ export function* readYamlChunked(written: string, convertValue?: ConvertValue, o
   if (control !== undefined) return refuse([control])
   const document = yield* compose(text)
   const repaired = document.errors.length === 0 ? undefined : yield* indentContinuedLines(text, compose)
-  // Earlier releases load a text whose only flaw is a missing quote after an escaped one.
-  const errors = document.errors.filter((error) => !(error instanceof CutAfterEscapedQuote))
-  if (repaired === undefined && errors.length > 0) {
-    const problems = syntaxProblems(errors, text)
+  if (repaired === undefined && document.errors.length > 0) {
+    const problems = syntaxProblems(document.errors, text)
     const fence = findMarkdownFence(text)
     return { ...refuse(fence ? [fence] : problems), stoppedAt: problems[0]?.range.start }
   }

@@ -87,9 +87,16 @@ test('reReplaceAll finds no empty match inside a character, or right after anoth
 // The changelog of 0.35, and its pull requests 5550 and 5233.
 test.each([
   ['{{ mustToDate "2006-01-02" "2024-03-01" | addDuration "-30m" }}', '1709249400000'],
-  ['{{ printf "%d" (addDuration (mustToDate "2006-01-02" "2024-03-01") "1h1.5s") }}', '1709254801500'],
+  ['{{ printf "%d" (addDuration "1h1.5s" (mustToDate "2006-01-02" "2024-03-01")) }}', '1709254801500'],
   ['{{ now | addDuration "1d" }}', 'error calling addDuration: time: unknown unit "d" in duration "1d"'],
-  ['{{ addDuration "1h" "now" }}', 'error calling addDuration: expected a duration such as "-30m", and a time'],
+  [
+    '{{ addDuration "1h" "now" }}',
+    'error calling addDuration: expected a duration and then a time, as in addDuration "-30m" .StartsAt',
+  ],
+  [
+    '{{ addDuration now "1h" }}',
+    'error calling addDuration: expected a duration and then a time, as in addDuration "-30m" .StartsAt',
+  ],
   ['{{ list 1 "a" true 2.5 nil | join "," }}', '1,a,true,2.5,<nil>'],
   ['{{ join "," nil }}', ''],
   ['{{ join "," "a" }}', 'error calling join: join expects a slice or array, got string'],

@@ -39,14 +39,10 @@ export function timeFunctions(): Readonly<Record<string, GoFunction>> {
   }
 }
 
-/**
- * Returns a time plus a duration such as `-30m`, in Unix milliseconds. Alertmanager takes the duration first. The other
- * order also works, because configurations for Tocsin 0.2 may have it.
- */
-function addDuration(operands: readonly Value[]): Scalar {
-  const time = operands.find((each) => each instanceof GoTime)
-  const duration = operands.find((each) => typeof each === 'string')
-  if (time === undefined || duration === undefined) throw new Error('expected a duration such as "-30m", and a time')
+/** Returns a time plus a duration such as `-30m`, in Unix milliseconds. */
+function addDuration([duration, time]: readonly Value[]): Scalar {
+  if (typeof duration !== 'string' || !(time instanceof GoTime))
+    throw new Error('expected a duration and then a time, as in addDuration "-30m" .StartsAt')
   const shifted = time.plus(parseNanoseconds(duration))
   return new Scalar(int64Type, BigInt(shifted.seconds) * 1000n + shifted.nanosecond / 1_000_000n)
 }

@@ -24,9 +24,7 @@ export function listedAlerts(
   const filter = { ...view, matchers: matchersOf(view.chips) }
   const shown = filterByState(filterEntries(toEntries(data, new WeakMap()), filter), view.states)
   if (groupId === undefined) return { alerts: uniqueAlerts(shown) }
-  // A link of an earlier release names a group of the routes without saying so.
-  const grouping = groupId.startsWith('[') ? view : { ...view, groupBy: undefined }
-  const group = groupAndSort(shown, grouping).find((each) => idsOf(each).includes(groupId))
+  const group = groupAndSort(shown, view).find((each) => idsOf(each).includes(groupId))
   if (group === undefined) return { alerts: [] }
   const alerts = group.entries.map(({ alert }) => alert)
   // A group of the routes also stands for the labels by which its route has selected it. Its key begins with the

@@ -1,6 +1,7 @@
 // Renders a template with sample data or data from a file.
 
 import { loadTemplateFiles } from '../../alerting/config/template-files.ts'
+import { templateHint } from '../../alerting/config/template-hints.ts'
 import type { Struct } from '../../formats/go/value/value.ts'
 import { errorMessage } from '../../model/error-message.ts'
 import { CommandLineError } from '../../platform/command-line/command-line.ts'
@@ -35,7 +36,8 @@ export async function renderTemplate({ globs, text, type, dataFile }: Rendering,
     io.stdout(renderer === undefined ? templates.renderText(text, data, now) : renderer.render(text, data, now))
     return 0
   } catch (error) {
-    if (error instanceof TemplateError) throw new CommandLineError(error.message)
+    if (error instanceof TemplateError)
+      throw new CommandLineError(`${error.message}\n${templateHint(error.message, templates)}`)
     throw error
   }
 }

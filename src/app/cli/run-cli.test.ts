@@ -60,10 +60,16 @@ test.each<[argv: string[], code: number, stdout: RegExp, stderr: string]>([
   [['template', 'render', '--template.text='], 0, /^$/, ''],
   [['template', 'render'], 1, /^$/, "required flag(s) '--template.text' not provided"],
   [
-    ['template', 'render', '--template.text={{ .Foo }}'],
+    ['template', 'render', '--template.text={{ .Statsu }}'],
     1,
     /^$/,
-    'template: :1:3: executing "" at <.Foo>: can\'t evaluate field Foo in type template.Data',
+    'template: :1:3: executing "" at <.Statsu>: can\'t evaluate field Statsu in type template.Data\nDid you mean .Status?',
+  ],
+  [
+    ['template', 'render', '--template.text={{ .CommonLabels.Remove "job" }}'],
+    1,
+    /^$/,
+    'template: :1:24: executing "" at <"job">: can\'t handle "job" for arg of type []string\nThis needs one list of texts, as in .Remove (stringSlice "job").',
   ],
   [
     ['template', 'render', '--template.text=x', '--template.data=nowhere.json'],

@@ -15,7 +15,7 @@ export function unannouncedChanges(
   const steps = unreleased.match(/^### Upgrading\n(?:(?!#+ ).*\n)*/gm)?.join('') ?? ''
   const removals = steps.match(/(?:`[^`\n]+`(?:,| and)? )+(?:is|are) (?:gone|removed)\b/g) ?? []
   const names = removals.flatMap((sentence) => sentence.split('`').filter((_, index) => index % 2 === 1))
-  const patterns = names.map((name) => new RegExp(`(?<![\\w-])${RegExp.escape(name)}(?![\\w-])`))
+  const patterns = names.map((name) => new RegExp(`(?<![\\w-])${name.replace(/[^\w-]/g, '\\$&')}(?![\\w-])`))
   const isAnnounced = (line: string): boolean => {
     const [, flag, value] = /(--\S+) has the default (.*)/.exec(line) ?? []
     return patterns.some((pattern) => pattern.test(line)) || steps.includes(`\`${flag}=${value}\``)

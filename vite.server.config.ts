@@ -6,7 +6,7 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type Plugin } from 'vite'
 import manifest from './package.json' with { type: 'json' }
-import { adaptPackages, copySqlite } from './scripts/shipped-packages.ts'
+import { adaptPackages, copyEncodingTables, copySqlite } from './scripts/shipped-packages.ts'
 
 export default defineConfig(({ mode }) => ({
   publicDir: false,
@@ -15,6 +15,7 @@ export default defineConfig(({ mode }) => ({
     loadOnFirstUse(['node:https', 'node:http2', 'semver']),
     escapeNonAscii(),
     adaptPackages(),
+    copyEncodingTables(),
     !isWorker(mode) && copySqlite(),
   ],
   resolve: {

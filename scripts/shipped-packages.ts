@@ -1,4 +1,5 @@
-// Plugins of the server's build, which patch some packages and copy SQLite. docs/HAZARDS.md lists what they assume.
+// Plugins of the server's build, which patch some packages and copy files of others. docs/HAZARDS.md lists what they
+// assume.
 
 import { cpSync } from 'node:fs'
 import type { Plugin } from 'vite'
@@ -57,6 +58,22 @@ export function copySqlite(): Plugin {
         const path = `node_modules/better-sqlite3/${name}`
         cpSync(new URL(`../${path}`, import.meta.url), `${dir}/${path}`, { recursive: true })
       }
+    },
+  }
+}
+
+/**
+ * Ships the tables of Chinese, Japanese and Korean encodings as a file, which `@exodus/bytes` reads when a response
+ * first needs it. Inside the bundle, they would be in the memory of every thread.
+ */
+export function copyEncodingTables(): Plugin {
+  const name = 'multi-byte.encodings.json'
+  return {
+    name: 'copy-encoding-tables',
+    enforce: 'pre',
+    resolveId: (source) => (source === `./${name}` ? { id: source, external: true } : undefined),
+    writeBundle({ dir }) {
+      cpSync(new URL(`../node_modules/@exodus/bytes/fallback/${name}`, import.meta.url), `${dir}/${name}`)
     },
   }
 }

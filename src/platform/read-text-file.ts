@@ -2,11 +2,12 @@
 
 import { readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
-import { decodeByMark, decodeKeepingBytes } from '../formats/byte-order-mark.ts'
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
+import { decodeKeepingBytes } from '../formats/byte-order-mark.ts'
 
 /** Returns the text without its byte order mark. Rejects with the error of the file system. */
 export async function readTextFile(path: string): Promise<string> {
-  return decodeByMark(await readFile(path))
+  return legacyHookDecode(await readFile(path))
 }
 
 /** Like `readTextFile`, but returns a Go string. `bytesOf` restores its bytes, also those in Windows-1252. */
@@ -16,5 +17,5 @@ export async function readFileKeepingBytes(path: string): Promise<string> {
 
 /** Like `readTextFile`, but blocks. */
 export function readTextFileSync(path: string): string {
-  return decodeByMark(readFileSync(path))
+  return legacyHookDecode(readFileSync(path))
 }

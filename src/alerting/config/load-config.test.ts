@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from 'node:crypto'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -5,6 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { createCertificate } from '../../../test/support/servers/certificates.ts'
 import { ConfigError } from '../../platform/schema/config-error.ts'
+import { jwtBearerGrant } from '../../platform/schema/http-client/oauth2.ts'
 import { configLoader, loadConfig } from './load-config.ts'
 
 const clock = new ManualClock()
@@ -103,6 +105,34 @@ describe('certificates', () => {
       { line: 3, message: 'no route uses the receiver "idle"' },
       { line: 8, column: 29, message: expect.stringMatching(/^cannot read ca_file.* would refuse to start$/) },
     ])
+  })
+})
+
+describe('a key that signs a JWT', () => {
+  const keyOf = (modulusLength: number) =>
+    generateKeyPairSync('rsa', { modulusLength }).privateKey.export({ type: 'pkcs8', format: 'pem' }).toString()
+  const grant = (key: string) => `{client_id: a, token_url: 'http://t/', grant_type: '${jwtBearerGrant}', ${key}}`
+  const webhook = (key: string) => `webhook_configs: [{url: 'http://h/', http_config: {oauth2: ${grant(key)}}}]`
+  const email = (key: string) =>
+    `email_configs: [{to: a@b.c, from: d@b.c, smarthost: 'h:25', auth_username: d, auth_xoauth2: ${grant(key)}}]`
+  const fileWith = (entry: string) => write('am.yml', `route: {receiver: r}\nreceivers:\n- name: r\n  ${entry}\n`)
+
+  test.each([webhook, email])('is refused if it is too short, in %o', async (entryWith) => {
+    const key = keyOf(1024)
+    const inFile = `client_certificate_key_file: ${await write('short.key', key)}`
+    for (const written of [`client_certificate_key: ${JSON.stringify(key)}`, inFile]) {
+      const { problems } = await refusal(await fileWith(entryWith(written)))
+      expect(problems).toMatchObject([
+        { line: 4, message: 'this RSA key has 1024 bits, but a JWT needs at least 2048' },
+      ])
+    }
+  })
+
+  test('loads if it is long enough, or not there yet', async () => {
+    for (const path of [await write('long.key', keyOf(2048)), 'nowhere.key']) {
+      const file = await fileWith(webhook(`client_certificate_key_file: ${path}`))
+      await expect(loadConfig(file, { clock, mode: 'fallback' })).resolves.toBeDefined()
+    }
   })
 })
 

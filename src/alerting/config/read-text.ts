@@ -1,7 +1,7 @@
 // Reads a file of the configuration, in any encoding that YAML allows.
 
 import { readFile } from 'node:fs/promises'
-import { decodeByMark, decodeKeepingBytes } from '../../formats/byte-order-mark.ts'
+import { decodeKeepingBytes, decodeKeepingMark } from '../../formats/byte-order-mark.ts'
 import { checkEncoding } from '../../platform/schema/check-encoding.ts'
 import { ConfigError, fileProblem } from '../../platform/schema/config-error.ts'
 
@@ -13,7 +13,7 @@ export async function readText(file: string): Promise<string> {
     ])
   })
   try {
-    return decodeByMark(bytes, { fatal: true, ignoreBOM: true })
+    return decodeKeepingMark(bytes, { fatal: true })
   } catch {
     checkEncoding(decodeKeepingBytes(bytes), file)
     throw new ConfigError([fileProblem(file, 'this file is not valid UTF-16', 'Save it as UTF-8.')])

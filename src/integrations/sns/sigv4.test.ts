@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { authorization, signedHeaders } from './sigv4.ts'
+import { signedHeaders } from './sigv4.ts'
 
 // The first example in AWS's test suite for Signature Version 4.
 test('signs a minimal request', () => {
@@ -15,7 +15,7 @@ test('signs a minimal request', () => {
     service: 'service',
     now: Date.UTC(2015, 7, 30, 12, 36),
   }
-  expect(authorization(request, signing)).toBe(
+  expect(signedHeaders(request, signing).Authorization).toBe(
     'AWS4-HMAC-SHA256 Credential=AKIDEXAMPLE/20150830/us-east-1/service/aws4_request, SignedHeaders=host;x-amz-date, Signature=5fa00fa31553b73ebf1942676e86291e8372ff2a2260956d9b8aae1d763fbf31',
   )
 })
@@ -42,7 +42,7 @@ test('signs a Publish request like the AWS SDK for Go', () => {
     service: 'sns',
     now: Date.UTC(2026, 10, 21, 23, 48, 3, 400),
   }
-  expect(authorization(request, signing)).toBe(
+  expect(signedHeaders(request, signing).Authorization).toBe(
     'AWS4-HMAC-SHA256 Credential=AKIDEXAMPLE/20261121/us-east-2/sns/aws4_request, SignedHeaders=amz-sdk-invocation-id;amz-sdk-request;content-length;content-type;host;x-amz-date, Signature=f216e75b4bfaa19a59e8e56bb82ea3a134d206d8d132eb1a99fb4e48b7eacc15',
   )
 })

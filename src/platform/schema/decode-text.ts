@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { decodeByMark, decodeKeepingBytes } from '../../formats/byte-order-mark.ts'
+import { decodeKeepingBytes, decodeKeepingMark } from '../../formats/byte-order-mark.ts'
 import { checkEncoding } from './check-encoding.ts'
 import { ConfigError, fileProblem, summarizeProblem } from './config-error.ts'
 import { DecodeContext } from './decode-context.ts'
@@ -75,7 +75,7 @@ export function checkSingleDocument(source: YamlSource): void {
 export function readConfigText(file: string, flag: string): string {
   const bytes = readBytes(file, flag)
   checkEncoding(decodeKeepingBytes(bytes), file, { skipsComments: true })
-  return decodeByMark(bytes, { ignoreBOM: true })
+  return decodeKeepingMark(bytes, { fatal: false })
 }
 
 function readBytes(file: string, flag: string): Buffer {

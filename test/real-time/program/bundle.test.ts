@@ -103,3 +103,18 @@ test('a request has Content-Length in the spelling of Go', async () => {
   await router.post('/api/v2/alerts', [{ labels: { alertname: 'A' } }])
   await expect.poll(() => received).toMatch(/\r\nContent-Length: \d+\r\n/)
 })
+
+test('a response in GBK is decoded with the tables beside the bundle', async () => {
+  const head = 'HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=GBK\r\nConnection: close\r\n\r\n'
+  await using receiver = createServer((socket) => socket.once('data', () => socket.end(`${head}\xba\xc3`, 'latin1')))
+  await once(receiver.listen(0, '127.0.0.1'), 'listening')
+  await using scratch = await scratchDirectory()
+  const url = `http://127.0.0.1:${(receiver.address() as AddressInfo).port}`
+  const configFile = await scratch.write(
+    'a.yml',
+    `route: { receiver: a, group_wait: 0s }\nreceivers: [{ name: a, webhook_configs: [{ url: '${url}' }] }]\n`,
+  )
+  await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
+  await router.post('/api/v2/alerts', [{ labels: { alertname: 'A' } }])
+  await expect.poll(() => router.process.output()).toContain('好')
+})

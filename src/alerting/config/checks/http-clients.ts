@@ -3,15 +3,16 @@
 
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
+import { readCredential } from '../../../platform/network/http-client/read-credential.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import type { HttpClientConfig } from '../../../platform/schema/http-client/http-client.ts'
-import { jwtBearerGrant } from '../../../platform/schema/http-client/oauth2.ts'
+import { jwtBearerGrant, minRsaBits, type OAuth2Config } from '../../../platform/schema/http-client/oauth2.ts'
 import { type TlsConfig, tlsVersions } from '../../../platform/schema/http-client/tls.ts'
 import type { DecodedConfig } from '../config.ts'
 
 /** Finds invalid certificates, invalid keys and secret references in the receivers that routes use. */
 export async function checkHttpClients({ config, context }: DecodedConfig): Promise<readonly Finding[]> {
-  const checked = new Set<HttpClientConfig>()
+  const checked = new Set<HttpClientConfig | OAuth2Config>()
   const problems: Finding[] = []
   const report: Report = (section, key, message, hint) =>
     problems.push({ range: context.positionOf(section, key).range, message, hint })
@@ -19,6 +20,11 @@ export async function checkHttpClients({ config, context }: DecodedConfig): Prom
     if (!config.receiversInUse.has(receiver.name)) continue
     for (const integration of receiver.integrations) {
       const http = integration.config.httpConfig
+      const oauth2 = http?.oauth2 ?? (integration.config as { authXoauth2?: OAuth2Config }).authXoauth2
+      if (oauth2?.grantType === jwtBearerGrant && !checked.has(oauth2)) {
+        checked.add(oauth2)
+        await checkSigningKey(oauth2, report)
+      }
       if (http === undefined || checked.has(http)) continue
       checked.add(http)
       checkSecretReferences(http, report)
@@ -56,6 +62,19 @@ function checkSecretReferences(
   refuse(tlsConfig, 'ca_ref', tlsConfig.caRef)
   refuse(tlsConfig, 'cert_ref', tlsConfig.certRef)
   refuse(tlsConfig, 'key_ref', tlsConfig.keyRef)
+}
+
+/** Finds a key that is too short to sign a JWT. */
+async function checkSigningKey(oauth2: OAuth2Config, report: Report): Promise<void> {
+  const { clientCertificateKey: inline, clientCertificateKeyFile: file } = oauth2
+  const bits = await readCredential('the key', inline, file)
+    .then((pem) => createPrivateKey(pem).asymmetricKeyDetails?.modulusLength)
+    // As in Alertmanager, the key may be missing at the load. It is read again for each token.
+    .catch(() => undefined)
+  if (bits === undefined || bits >= minRsaBits) return
+  const key = file === '' ? 'client_certificate_key' : 'client_certificate_key_file'
+  const hint = `Create one with \`openssl genrsa ${minRsaBits}\`, and register it with the provider.`
+  report(oauth2, key, `this RSA key has ${bits} bits, but a JWT needs at least ${minRsaBits}`, hint)
 }
 
 async function checkTls(tls: TlsConfig, report: Report): Promise<void> {

@@ -1,23 +1,13 @@
 // Decodes and parses the response bodies of vendors. A body may contain anything, so callers check the type of every
 // member before they use it.
 
-import { isUtf8 } from 'node:buffer'
-import { decodeByMark } from '../../../formats/byte-order-mark.ts'
+import { legacyHookDecode, normalizeEncoding } from '@exodus/bytes/encoding.js'
 import { isJsonObject, type JsonObject } from '../../../formats/go/json-object.ts'
 
-/**
- * Returns the text of a body, without its byte order mark. The charset in Content-Type counts only if the body has no
- * mark and cannot be UTF-8, because many servers name a default charset whatever they send.
- */
+/** Returns the text of a body, as a browser does: by its byte order mark, by its declared charset, or as UTF-8. */
 export function decodeBody(bytes: Buffer, contentType = ''): string {
-  const isEvident = (isUtf8(bytes) && !bytes.includes(0)) || /^(?:fffe|feff)/.test(bytes.toString('hex', 0, 2))
-  const charset = isEvident ? undefined : /charset="?([\w-]+)/i.exec(contentType)?.[1]
-  try {
-    if (charset !== undefined) return new TextDecoder(charset).decode(bytes)
-  } catch {
-    // The charset is unknown.
-  }
-  return decodeByMark(bytes)
+  const charset = /charset="?([\w-]+)/i.exec(contentType)?.[1] ?? ''
+  return legacyHookDecode(bytes, normalizeEncoding(charset) ?? 'utf-8')
 }
 
 /**

@@ -1,5 +1,7 @@
 // Makes connections trust the certificate authorities of the operating system. Finds these authorities like Go
 // (crypto/x509, root_unix.go and root_linux.go). By default, Node.js trusts only its own list of authorities.
+//
+// `tls.getCACertificates('system')` cannot replace this file: with SSL_CERT_DIR alone, it drops the public authorities.
 
 import { X509Certificate } from 'node:crypto'
 import { readdir, readFile } from 'node:fs/promises'

@@ -14,6 +14,9 @@ import { secretReference, tlsConfig } from './tls.ts'
 /** The grant type that uses a signed JWT in place of a client secret (RFC 7523). */
 export const jwtBearerGrant = 'urn:ietf:params:oauth:grant-type:jwt-bearer'
 
+/** The smallest key that may sign a JWT (RFC 7518, 3.3). */
+export const minRsaBits = 2048
+
 const signatureAlgorithms: readonly string[] = ['RS256', 'RS384', 'RS512']
 
 const members = {
@@ -22,7 +25,10 @@ const members = {
   client_secret_file: member(filePath, 'File with the client secret, read for each token request.'),
   client_secret_ref: member(text, secretReference),
   client_certificate_key_id: member(text, 'Key ID (`kid`) in the JWT header.'),
-  client_certificate_key: member(secret, 'Private key (PEM) that signs the JWT.'),
+  client_certificate_key: member(
+    secret,
+    `Private key (PEM) that signs the JWT: RSA, with at least ${minRsaBits} bits.`,
+  ),
   client_certificate_key_file: member(workingDirectoryPath, 'File with the private key.'),
   client_certificate_key_ref: member(text, secretReference),
   grant_type: member(text, `\`client_credentials\` (default) or \`${jwtBearerGrant}\`.`),

@@ -1,11 +1,11 @@
 // Builds requests for access tokens, with client credentials (RFC 6749, 4.4), with a refresh token (RFC 6749, 6) or
 // with a signed assertion (RFC 7523, 2.1).
 
-import { createSign, randomUUID } from 'node:crypto'
+import { createPrivateKey, randomUUID } from 'node:crypto'
 import { goJson, type JsonValue } from '../../../../formats/go/json.ts'
 import { bytesOf } from '../../../../formats/go/text/go-string.ts'
 import { type Instant, minute, second } from '../../../../model/time/instant.ts'
-import { jwtBearerGrant, type OAuth2Config } from '../../../schema/http-client/oauth2.ts'
+import { jwtBearerGrant, minRsaBits, type OAuth2Config } from '../../../schema/http-client/oauth2.ts'
 import type { HttpRequest } from '../../network.ts'
 import { basicAuthorization } from '../headers.ts'
 
@@ -39,9 +39,9 @@ export function clientCredentialsRequest(
  * Builds a request with an assertion that is signed with `key` and valid for ten minutes. Follows oauth_assertion.go in
  * Prometheus' common/config.
  */
-export function assertionRequest(oauth2: OAuth2Config, key: string, now: Instant): HttpRequest {
+export async function assertionRequest(oauth2: OAuth2Config, key: string, now: Instant): Promise<HttpRequest> {
   const scope = oauth2.scopes.join(' ')
-  const assertion = sign({
+  const assertion = await sign({
     algorithm: oauth2.signatureAlgorithm === '' ? 'RS256' : oauth2.signatureAlgorithm,
     keyId: oauth2.clientCertificateKeyId,
     key,
@@ -86,25 +86,24 @@ function addParameters(form: URLSearchParams, { endpointParams }: OAuth2Config):
   for (const [name, value] of endpointParams) form.set(name, value)
 }
 
-function sign(token: {
+async function sign(token: {
   algorithm: string
   keyId: string
   key: string
   claims: Readonly<Record<string, JsonValue>>
-}): string {
+}): Promise<string> {
+  // Few installations sign assertions, so the others do not load the library at their start.
+  const { CompactSign } = await import('jose')
   const header = { alg: token.algorithm, ...(token.keyId === '' ? {} : { kid: token.keyId }), typ: 'JWT' }
-  const signed = `${base64url(goJson(header))}.${base64url(goJson(token.claims))}`
   try {
-    const signature = createSign(token.algorithm.replace('RS', 'RSA-SHA')).update(signed).sign(token.key, 'base64url')
-    return `${signed}.${signature}`
-  } catch (error) {
+    const claims = Buffer.from(goJson(token.claims))
+    return await new CompactSign(claims).setProtectedHeader(header).sign(createPrivateKey(token.key))
+  } catch {
     // OpenSSL's message may contain parts of the key.
-    throw new Error(`oauth2: the client certificate key cannot sign: ${(error as NodeJS.ErrnoException).code}`)
+    throw new Error(
+      `oauth2: the client certificate key cannot sign: use an RSA key in PEM format with at least ${minRsaBits} bits and no password`,
+    )
   }
-}
-
-function base64url(text: string): string {
-  return Buffer.from(text).toString('base64url')
 }
 
 function asObject(value: JsonValue): Readonly<Record<string, JsonValue>> {

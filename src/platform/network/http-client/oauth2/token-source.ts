@@ -112,7 +112,8 @@ export class TokenSource implements AuthorizationSource {
    * worked, each fetch tries the header first and then the body.
    */
   async #fetch(own: ClientSecrets): Promise<AccessToken> {
-    if (this.#usesAssertion) return this.#request(assertionRequest(this.#oauth2, own.secret, this.#clock.now()), own)
+    if (this.#usesAssertion)
+      return this.#request(await assertionRequest(this.#oauth2, own.secret, this.#clock.now()), own)
     const attempt = async (secretIn: 'header' | 'body'): Promise<AccessToken> => {
       const token = await this.#request(clientCredentialsRequest(this.#oauth2, own, secretIn), own)
       this.#secretIn = secretIn

@@ -514,6 +514,7 @@ describe('a wrong indentation', () => {
   test.each([
     'match: {receiver: a}, receiver: a',
     'match: {receiver: otlp}',
+    'match: {alertname: TocsinDeadLetters, receiver: a}',
     'match: {repeat_interval: 1h}, repeat_interval: 1h',
     'match_re: {repeat_interval: .+}',
   ])('is not assumed for the route %s', async (route) => {

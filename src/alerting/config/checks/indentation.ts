@@ -48,11 +48,13 @@ export function* checkRouteKeysAsLabels(checked: CheckedConfig): Generator<Findi
   const receivers = new Set([...complete.receivers, ...decoded.receivers].map(({ name }) => name))
   for (const { written: route } of writtenRoutes(checked).values()) {
     const { match, matchRe, labels } = route.written
+    // The shipped alerting rules, such as TocsinDeadLetters, do have a receiver's name in the label `receiver`.
+    const isOwnAlert = (match.get('alertname') ?? matchRe.get('alertname')?.source)?.includes('Tocsin')
     for (const [mapping, entries] of Object.entries({ match, match_re: matchRe, labels })) {
       for (const [name, written = ''] of entries) {
         if (!singleValueKeys.includes(name) || context.hasKey(route, name)) continue
         const value = typeof written === 'string' ? written : written.source
-        if (name === 'receiver' ? !receivers.has(value) : !/^\w+$/.test(value)) continue
+        if (name === 'receiver' ? !receivers.has(value) || isOwnAlert : !/^\w+$/.test(value)) continue
         const at = context.positionOf(route, mapping)
         const effect =
           mapping === 'labels' ? 'it does not apply to the route' : 'the route matches only alerts with that label'

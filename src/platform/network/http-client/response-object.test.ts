@@ -13,6 +13,7 @@ const json = '{"msg":"好"}'
 
 test.each<[string, Buffer, string]>([
   ['UTF-8 with a mark', Buffer.from(`\ufeff${json}`), ''],
+  ['UTF-8 with a wrong charset', Buffer.from(json), 'text/html; charset=ISO-8859-1'],
   ['UTF-8 without a charset', Buffer.from(json), 'application/json'],
   ['UTF-16 with a mark', Buffer.from(`\ufeff${json}`, 'utf16le').swap16(), 'application/json; charset=utf-8'],
   ['UTF-16', Buffer.from(json, 'utf16le'), 'application/json; charset="utf-16le"'],

@@ -1,13 +1,19 @@
 // Decodes and parses the response bodies of vendors. A body may contain anything, so callers check the type of every
 // member before they use it.
 
+import { isUtf8 } from 'node:buffer'
 import { legacyHookDecode, normalizeEncoding } from '@exodus/bytes/encoding.js'
 import { isJsonObject, type JsonObject } from '../../../formats/go/json-object.ts'
 
-/** Returns the text of a body, as a browser does: by its byte order mark, by its declared charset, or as UTF-8. */
+/**
+ * Returns the text of a body. A byte order mark decides first. The declared charset counts only if the body is not
+ * UTF-8, because many servers name a default whatever they send. A password that such a server quotes would otherwise
+ * be garbled, and so escape redaction.
+ */
 export function decodeBody(bytes: Buffer, contentType = ''): string {
-  const charset = /charset="?([\w-]+)/i.exec(contentType)?.[1] ?? ''
-  return legacyHookDecode(bytes, normalizeEncoding(charset) ?? 'utf-8')
+  // ASCII letters in UTF-16 are valid UTF-8 too, but have zero bytes.
+  const charset = isUtf8(bytes) && !bytes.includes(0) ? '' : /charset="?([\w-]+)/i.exec(contentType)?.[1]
+  return legacyHookDecode(bytes, normalizeEncoding(charset ?? '') ?? 'utf-8')
 }
 
 /**

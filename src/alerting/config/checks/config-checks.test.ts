@@ -553,6 +553,12 @@ test.each([
   expect(await warningsFor(list)).toEqual([])
 })
 
+test('addDuration with swapped arguments gets a warning, but a duration that the sample lacks does not', async () => {
+  const warningsFor = (args: string) => warningsOf(inSlack(`'{{ range .Alerts }}{{ addDuration ${args} }}{{ end }}'`))
+  expect(await warningsFor('.StartsAt "-30m"')).toEqual([expect.stringContaining('addDuration "-30m" .StartsAt')])
+  expect(await warningsFor('.Annotations.window .StartsAt')).toEqual([])
+})
+
 describe('mistakes that would show only at night', () => {
   async function hintsOf(text: string): Promise<readonly string[]> {
     const options = { mode: 'fallback', clock: new ManualClock(), purpose: 'check', hasHints: true } as const

@@ -10,9 +10,9 @@ import { TemplateError } from '../../../platform/template/template-error.ts'
 /**
  * Matches errors that the sample data may have caused, and not the template. For example, humanizeDuration fails for an
  * annotation that the sample does not have. Errors of `index` and `slice`, such as an index out of range, count as
- * mistakes in the template.
+ * mistakes in the template. So do swapped arguments of `addDuration`.
  */
-const dependsOnData = /error calling (?!index|slice)/
+const dependsOnData = /error calling (?!index|slice|addDuration: expected)/
 
 /** The template data of an invented group, and the status of this group. */
 export interface Sample {

@@ -108,7 +108,7 @@ describe('the tarball of npm', () => {
       .replaceAll(/^package\//gm, '')
       .split('\n')
     const wanted =
-      /^(?:bin\/tocsin|dist\/(?:[^/]*\.js|package\.json|(?:licenses|ui|node_modules\/better-sqlite3)\/.*)|docs\/.*|config\/.*|(?:README(?:\.zh-CN)?|SECURITY|CHANGELOG)\.md|LICENSE|NOTICE|package\.json)$/
+      /^(?:bin\/tocsin|dist\/(?:[^/]*\.js|(?:package|multi-byte\.encodings)\.json|(?:licenses|ui|node_modules\/better-sqlite3)\/.*)|docs\/.*|config\/.*|(?:README(?:\.zh-CN)?|SECURITY|CHANGELOG)\.md|LICENSE|NOTICE|package\.json)$/
     expect(paths).toContain('NOTICE')
     expect(paths.filter((path) => !wanted.test(path))).toEqual([])
     expect(paths.filter((path) => /\.test\.|\.map$|\/\.built/.test(path))).toEqual([])

@@ -7,8 +7,7 @@ WORKDIR /build
 # Packages come first, so their layer is rebuilt only when the lock file changes.
 COPY package.json package-lock.json .npmrc ./
 COPY scripts scripts
-# The build runs on the image's own Node.js, so the copy from npm is removed.
-RUN sh scripts/setup packages && rm -rf node_modules/node-linux-*
+RUN sh scripts/setup packages
 COPY tsconfig.json lingui.config.ts vite.config.ts vite.server.config.ts ./
 COPY src src
 RUN npm run build

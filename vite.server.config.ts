@@ -46,7 +46,7 @@ export default defineConfig(({ mode }) => ({
     ssr: isWorker(mode) ? `src/${mode}.ts` : 'src/main.ts',
     outDir: 'dist',
     emptyOutDir: false,
-    target: 'node24.5',
+    target: 'node26',
     sourcemap: true,
     // Keeps the names of functions in stack traces.
     minify: false,
@@ -85,6 +85,8 @@ const chunks = [
   { name: 'server', test: /src[\\/]app[\\/]serve\.ts$/, priority: 1 },
   // Not loaded by the start, but otherwise divided into files with names such as dist.js.
   { name: 'otlp-exporter', test: /features[\\/]tracing[\\/]otlp-exporter\.ts$/, priority: 0 },
+  // The client imports each version of each request on demand, which would make about 270 files.
+  { name: 'kafka-client', test: /@platformatic[\\/]kafka[\\/]/, priority: 0 },
 ]
 
 /** Returns the absolute path of a file below node_modules. */

@@ -1,6 +1,6 @@
 // Checks that the committed package-lock.json installs without a compiler. better-sqlite3 ships its binaries, and says
-// so with `"gypfile": false`. npm omits that key from lock files, and npm 10.8 and 11.6 then run node-gyp. The working
-// copy is not checked, because each `npm install` removes the key there.
+// so with `"gypfile": false`. npm omits that key from lock files, and some versions of npm then run node-gyp. The
+// working copy is not checked, because each `npm install` removes the key there.
 
 import { execFileSync } from 'node:child_process'
 

@@ -11,7 +11,7 @@ const config =
     : []
 const server = serverUrl()
 
-const child = spawn('node_modules/.bin/node', ['--watch', 'src/main.ts', ...config, ...flags], {
+const child = spawn(process.execPath, ['--watch', 'src/main.ts', ...config, ...flags], {
   stdio: 'inherit',
 })
 const page = await createServer({

@@ -1,5 +1,4 @@
-// Exits with 0 when node_modules/ matches package-lock.json. Runs on the system's Node.js, before any package is
-// installed.
+// Exits with 0 when node_modules/ matches package-lock.json. Runs before any package is installed.
 
 import { readFileSync } from 'node:fs'
 
@@ -7,17 +6,13 @@ const locked = packagesOf('package-lock.json')
 const installed = packagesOf('node_modules/.package-lock.json')
 
 const missing = Object.entries(locked).filter(([path, entry]) => {
-  // The system's Node.js can stand in for the packaged one.
-  const mayBeAbsent = entry.optional && (!isForThisMachine(entry) || entry.bin?.node !== undefined)
+  const mayBeAbsent = entry.optional && !isForThisMachine(entry)
   if (path === '' || (mayBeAbsent && installed[path] === undefined)) return false
   return installed[path]?.integrity !== entry.integrity
 })
 process.exitCode = missing.length === 0 ? 0 : 1
 
-/**
- * Whether an optional package has binaries for this machine. `npm ci` leaves it out nevertheless if it needs a newer
- * Node.js.
- */
+/** Whether an optional package has binaries for this machine. */
 function isForThisMachine({ os, cpu, libc }) {
   if (!os?.includes(process.platform) || !cpu?.includes(process.arch)) return false
   return libc === undefined || libc.includes(process.report.getReport().header.glibcVersionRuntime ? 'glibc' : 'musl')

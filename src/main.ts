@@ -13,13 +13,8 @@ for (const signal of ['SIGHUP', 'SIGUSR1', 'SIGUSR2']) process.on(signal, () => 
 process.once('SIGTERM', () => process.exit(128 + 15))
 process.once('SIGINT', () => process.exit(128 + 2))
 
-// Connections over TLS need `tls.setDefaultCACertificates`, which is new in this version.
-const oldestNode = [24, 5]
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
-if (major < (oldestNode[0] as number) || (major === oldestNode[0] && minor < (oldestNode[1] as number))) {
-  process.stderr.write(
-    `tocsin: error: this is Node.js ${process.versions.node}, and ${oldestNode.join('.')} or newer is needed. Run bin/tocsin instead, which looks for a newer one\n`,
-  )
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  process.stderr.write(`tocsin: error: install Node.js 26 or newer. This is Node.js ${process.versions.node}\n`)
   process.exit(1)
 }
 

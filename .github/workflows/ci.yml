@@ -14,12 +14,11 @@ concurrency:
 
 jobs:
   readme:
-    name: The README's commands (${{ matrix.os }}, Node.js ${{ matrix.node }})
+    name: The README's commands (${{ matrix.os }})
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest]
-        node: [20, 22, 26]
     runs-on: ${{ matrix.os }}
     # Tocsin is not tested on macOS yet, so a failure there must not block a release.
     continue-on-error: ${{ matrix.os == 'macos-latest' }}
@@ -27,7 +26,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: '${{ matrix.node }}' }
+        with: { node-version: 26 }
       - run: node test/system/first-alert-check.mjs
       - run: npm test
 

@@ -48,7 +48,7 @@ async function chooseNode(): Promise<NodeBuild> {
   process.stdout.write(
     "Node.js is a third party's copy from npm. For the Node.js project's own, pass --download-node.\n",
   )
-  return nodeFromNpm()
+  return nodeFromNpm(work)
 }
 
 function make(file: string, write: (path: string) => void): void {

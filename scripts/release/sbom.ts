@@ -15,36 +15,44 @@ interface Bom {
 /**
  * Returns the JSON text for a clone that has been built. Throws an Error if the build has a package that the lock file
  * lacks.
+ * @param node the Node.js of an archive; a clone brings none
  */
-export function sbom(node: NodeBuild): string {
+export function sbom(node?: NodeBuild): string {
   const flags = ['--sbom-format=cyclonedx', '--sbom-type=application', '--package-lock-only', '--include=dev']
   const all: Bom = JSON.parse(
     execFileSync('npm', ['sbom', ...flags], { cwd: project, encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 }),
   )
-  const known = [...all.components, ...downloadedComponents(node)]
-  const components = [...packagesInBuild(), `${node.name}@${node.version}`].sort().map((wanted) => {
-    const found = known.find(({ name, version }) => `${name}@${version}` === wanted)
-    if (found === undefined) throw new Error(`package-lock.json lacks ${wanted}: run npm run build`)
-    // npm would mark it as needed for development only.
-    return { ...found, scope: 'required', properties: undefined }
-  })
+  const packages = packagesInBuild()
+    .toSorted()
+    .map((wanted) => {
+      const found = all.components.find(({ name, version }) => `${name}@${version}` === wanted)
+      if (found === undefined) throw new Error(`package-lock.json lacks ${wanted}: run npm run build`)
+      // npm would mark it as needed for development only.
+      return { ...found, scope: 'required', properties: undefined }
+    })
+  const components = node === undefined ? packages : [...packages, nodeComponent(node)]
   const dependencies = [
     { ref: all.metadata.component['bom-ref'], dependsOn: components.map((each) => each['bom-ref']) },
   ]
   return `${JSON.stringify({ ...all, components, dependencies }, undefined, 2)}\n`
 }
 
-/** Describes a Node.js that does not come from npm, and so is not in the lock file. */
-function downloadedComponents({ name, version, download }: NodeBuild): Bom['components'] {
-  if (download === undefined) return []
+/** Describes Node.js, which is not in the lock file. */
+function nodeComponent({ name, version, download }: NodeBuild): Bom['components'][number] {
+  const origin =
+    download === undefined
+      ? { purl: `pkg:npm/${name}@${version}` }
+      : {
+          hashes: [{ alg: 'SHA-256', content: download.sha256 }],
+          externalReferences: [{ type: 'distribution', url: download.url }],
+        }
   const details = {
     type: 'application',
+    scope: 'required',
     cpe: `cpe:2.3:a:nodejs:node.js:${version}:*:*:*:*:*:*:*`,
     licenses: [{ license: { id: 'MIT' } }],
-    hashes: [{ alg: 'SHA-256', content: download.sha256 }],
-    externalReferences: [{ type: 'distribution', url: download.url }],
   }
-  return [{ 'bom-ref': `${name}@${version}`, name, version, ...details }]
+  return { 'bom-ref': `${name}@${version}`, name, version, ...details, ...origin }
 }
 
 /** Returns the packages in dist/, each as `name@version`. */

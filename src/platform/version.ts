@@ -12,7 +12,7 @@ export interface BuildInfo {
    * as its own.
    */
   readonly compatibleWith: string
-  /** The version of Node.js, such as `node24.21.0`. Alertmanager reports the version of Go in the same place. */
+  /** The version of Node.js, such as `node26.15.1`. Alertmanager reports the version of Go in the same place. */
   readonly runtime: string
   /** Go's name of the operating system, as in Alertmanager's labels: linux, darwin, windows. */
   readonly os: string

@@ -62,6 +62,7 @@ test.each([
   const seen = new Set<string>()
   const showNextPage = async (): Promise<number> => {
     // A locator finds the lines first and reads them later. If the page turns in between, their text has no breaks.
+    // biome-ignore lint/performance/useDomNodeTextContent: the text as it is shown
     const texts = await page.evaluate(() => [...document.querySelectorAll('li')].map(({ innerText }) => innerText))
     for (const text of texts) seen.add(text.split('\n')[0] ?? '')
     expect(await page.getByRole('listitem').first().innerText()).toContain('DiskFull')

@@ -1,6 +1,6 @@
 // Tests the running demo of docker-compose.yml, and removes it. Fails with what was missing.
 //
-//   docker compose up -d --build && node_modules/.bin/node test/system/compose-check.ts
+//   docker compose up -d --build && node test/system/compose-check.ts
 //
 // With the profiles `ha` and `ha-engine`, it also tests that the three Tocsins notify as one.
 //

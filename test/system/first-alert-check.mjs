@@ -1,6 +1,5 @@
 // Follows the README in the current folder: runs `npm start` and the webhook, and posts the first alert. Fails unless
-// the webhook prints it. It needs no packages and runs on Node.js 20, since it is for a fresh clone. The ports 9093 and
-// 5001 must be free.
+// the webhook prints it. It needs no packages, since it is for a fresh clone. The ports 9093 and 5001 must be free.
 
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'

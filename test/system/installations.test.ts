@@ -2,7 +2,7 @@
 // tests the image.
 
 import { chmodSync, copyFileSync, existsSync, globSync, mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hasNamespaces } from '../support/cluster/namespaces.ts'
 import { nodeExecutable } from '../support/processes/alert-router.ts'
@@ -18,7 +18,7 @@ const project = join(import.meta.dirname, '../..')
 const { version } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'))
 const notice = readFileSync(join(project, 'NOTICE'), 'utf8')
 
-/** A user's environment: the system's Node.js, which may be too old for Tocsin, and nothing of an outer `npm test`. */
+/** A user's environment: the system's Node.js, and nothing of an outer `npm test`. */
 const ofUser = [
   'env',
   ...Object.keys(process.env).flatMap((name) =>
@@ -32,8 +32,6 @@ const ofUser = [
 let scratch: ScratchDirectory
 /** Has a PATH with the tools of a shell script, but no Node.js. */
 let withoutNode: readonly string[]
-/** Has a PATH with the oldest Node.js that the README names, and the npm that it comes with. */
-let withOldNode: readonly string[]
 
 beforeAll(async () => {
   scratch = await scratchDirectory()
@@ -41,11 +39,7 @@ beforeAll(async () => {
   for (const tool of ['readlink', 'uname']) {
     symlinkSync((await succeed(['sh', '-c', `command -v ${tool}`])).trim(), join(folder('tools'), tool))
   }
-  withoutNode = ['env', '-u', 'npm_node_execpath', `PATH=${folder('tools')}`]
-
-  const old = [`node-linux-${process.arch}@20.20.2`, 'npm@10.8.2']
-  await succeed(['npm', 'install', '--prefix', folder('old-node'), '--no-save', '--prefer-offline', ...old])
-  withOldNode = ['env', '-u', 'npm_node_execpath', `PATH=${folder('old-node')}/node_modules/.bin:/usr/bin:/bin`]
+  withoutNode = ['env', `PATH=${folder('tools')}`]
 
   // The working tree, whether it has been committed or not.
   const git = [
@@ -78,19 +72,22 @@ async function succeed(command: readonly string[], cwd = project): Promise<strin
 async function install(name: string, source: string): Promise<string> {
   const cwd = folder(name)
   await scratch.write(`${name}/package.json`, '{"private":true}')
-  const printed = await succeed([...withOldNode, 'npm', 'install', '--prefer-offline', '--no-audit', source], cwd)
-  // These three ask for Node.js 22. They run on the Node.js that Tocsin brings.
-  expect(printed).not.toMatch(/EBADENGINE +package: '(?!(?:undici|p-queue|cookie)@)/)
+  const printed = await succeed(['npm', 'install', '--prefer-offline', '--no-audit', source], cwd)
+  expect(printed).not.toContain('EBADENGINE')
   return cwd
 }
 
 test('the clone', () => takesAnAlert([...ofUser, join(project, 'bin/tocsin')]))
 
-test('dist/main.js on Node.js 20 names the command that works', async () => {
-  expect(await run([...withOldNode, 'node', join(project, 'dist/main.js')])).toMatchObject({
-    code: 1,
-    stderr: expect.stringMatching(/Node\.js 20.*Run bin\/tocsin/),
-  })
+test('on Node.js 20, the command says what to install', async () => {
+  const old = `node-linux-${process.arch}`
+  await succeed(['npm', 'install', '--prefix', folder('old-node'), '--no-save', '--prefer-offline', `${old}@20.20.2`])
+  const path = `PATH=${folder('old-node')}/node_modules/${old}/bin:/usr/bin:/bin`
+  for (const interpreter of ['sh', 'node'])
+    expect(await run(['env', path, interpreter, join(project, 'bin/tocsin')])).toMatchObject({
+      code: 1,
+      stderr: 'tocsin: error: install Node.js 26 or newer. This is Node.js 20.20.2\n',
+    })
 })
 
 describe('the tarball of npm', () => {
@@ -114,52 +111,31 @@ describe('the tarball of npm', () => {
     expect(paths.filter((path) => /\.test\.|\.map$|\/\.built/.test(path))).toEqual([])
   })
 
-  test('in an empty folder, it brings Node.js, its five dependencies, and at most 60 MB of its own', async () => {
+  test('in an empty folder, it brings its five dependencies, and at most 60 MB of its own', async () => {
     const cwd = await installed()
     const bin = join(cwd, 'node_modules/.bin/tocsin')
     expect(globSync('*', { cwd: join(cwd, 'node_modules') })).toEqual(
-      expect.arrayContaining([expect.stringMatching(/^node-/), 'fastify', 'nodemailer', 'p-queue', 'undici', 'yaml']),
+      expect.arrayContaining(['fastify', 'nodemailer', 'p-queue', 'undici', 'yaml']),
     )
-    const others = await succeed(['du', '-sk', '--exclude=node-*-*', '--exclude=tocsin', 'node_modules'], cwd)
+    const others = await succeed(['du', '-sk', '--exclude=tocsin', 'node_modules'], cwd)
     expect(Number.parseInt(others, 10) * 1024).toBeLessThan(30e6)
     expect(Number.parseInt(await succeed(['du', '-sk', 'node_modules/tocsin'], cwd), 10) * 1024).toBeLessThan(60e6)
-    await takesAnAlert([...withoutNode, bin])
+    await takesAnAlert([...ofUser, bin])
     // The bin of the first release was a JavaScript file.
     for (const command of [
       ['npx', 'tocsin'],
       ['node', bin],
-      [nodeExecutable, bin],
     ])
       expect(await succeed([...command, '--version'], cwd)).toContain('tocsin, version')
   })
 
-  test("without the packaged Node.js, it runs on the system's", async () => {
-    const cwd = folder('omitted')
-    await succeed(['cp', '--archive', '--link', join(await installed(), 'node_modules'), '.'], cwd)
-    await succeed(['sh', '-c', 'rm -r node_modules/node-*'], cwd)
-    await takesAnAlert([
-      'env',
-      `PATH=${folder('tools')}:${dirname(nodeExecutable)}`,
-      join(cwd, 'node_modules/.bin/tocsin'),
-    ])
-  })
-
   test('with --global', async () => {
-    await succeed([
-      ...withOldNode,
-      'npm',
-      'install',
-      '--global',
-      '--prefer-offline',
-      '--prefix',
-      folder('global'),
-      tarball(),
-    ])
-    await takesAnAlert([...withoutNode, join(folder('global'), 'bin/tocsin')])
+    await succeed(['npm', 'install', '--global', '--prefer-offline', '--prefix', folder('global'), tarball()])
+    await takesAnAlert([...ofUser, join(folder('global'), 'bin/tocsin')])
   })
 })
 
-test("the README's first alert arrives in a fresh clone, for an ordinary user with Node.js 20 and npm 10", async () => {
+test("the README's first alert arrives in a fresh clone, for an ordinary user", async () => {
   const clone = join(folder('user'), 'my projects/töcsin')
   const home = folder('read-only')
   await succeed(['git', 'clone', '--quiet', '--config=core.autocrlf=true', folder('repository'), clone])
@@ -172,7 +148,7 @@ test("the README's first alert arrives in a fresh clone, for an ordinary user wi
     `npm_config_registry=${registry}`,
     'NODE_ENV=production',
   ]
-  const command = [...withOldNode, ...environment, 'node', 'test/system/first-alert-check.mjs']
+  const command = ['env', ...environment, 'node', 'test/system/first-alert-check.mjs']
   expect(await succeed([...asUser, ...command], clone)).toContain('the first alert has arrived')
 })
 
@@ -188,7 +164,7 @@ test('a git URL', async () => {
   ])
   expect(global).toMatchObject({ code: 1, stderr: expect.stringContaining('Run `npm pack URL`') })
   const cwd = await install('from-git', `git+file://${folder('repository')}`)
-  await takesAnAlert([...withoutNode, join(cwd, 'node_modules/.bin/tocsin')])
+  await takesAnAlert([...ofUser, join(cwd, 'node_modules/.bin/tocsin')])
 })
 
 describe('npm run release', () => {

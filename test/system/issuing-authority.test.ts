@@ -1,5 +1,5 @@
 // A client_ca_file with an intermediate authority, but without its root. This relies on internals of Node.js (see
-// docs/HAZARDS.md), so the built server runs on two major versions.
+// docs/HAZARDS.md), so the built server runs on two versions.
 
 import { join } from 'node:path'
 import { connect } from 'node:tls'
@@ -55,8 +55,8 @@ const streamFrame = bytesField(1, 'v0.1.0')
 const gossipPing = Buffer.from([streamFrame.length, 0, 0, 0, ...streamFrame, 0, 0x81, 0xa5, ...Buffer.from('SeqNo'), 1])
 
 test.each([
-  { version: '24.8', node: join(project, '.peers/node/bin/node'), http2: true },
-  { version: '24.8', node: join(project, '.peers/node/bin/node'), http2: false },
+  { version: '26.1', node: join(project, '.peers/node-26.1/bin/node'), http2: true },
+  { version: '26.1', node: join(project, '.peers/node-26.1/bin/node'), http2: false },
   { version: process.versions.node, node: nodeExecutable, http2: true },
   { version: process.versions.node, node: nodeExecutable, http2: false },
 ])('on Node.js $version, with http2: $http2, only its own valid clients are accepted', async ({ node, http2 }) => {

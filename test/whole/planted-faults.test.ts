@@ -16,6 +16,6 @@ test('each fault has its place in the source', () => {
 })
 
 test.each(all)('the simulation notices it if %s', async (name, { seed }) => {
-  const advice = 'If the generator has changed, find new seeds with: node_modules/.bin/node test/whole/planted-seeds.ts'
+  const advice = 'If the generator has changed, find new seeds with: node test/whole/planted-seeds.ts'
   expect(await seedThatNotices(name, seed, seed + 9), advice).toBeDefined()
 })

@@ -1,6 +1,6 @@
 // Finds the seeds with which the simulation notices the planted faults. A change of the generator makes seeds stale.
 //
-//   node_modules/.bin/node test/whole/planted-seeds.ts     replaces each stale seed in planted-faults.ts
+//   node test/whole/planted-seeds.ts     replaces each stale seed in planted-faults.ts
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'

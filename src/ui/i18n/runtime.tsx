@@ -1,6 +1,5 @@
-// What Lingui's macros call at run time. Lingui looks for tags and escape sequences after it has inserted the values
-// into a message. Values come from alerts, so this module makes sure that `<0/>` or the unit `dev-disk-by\x2duuid` is
-// shown as it is.
+// What Lingui's macros call at run time. Lingui looks for tags after it has inserted the values into a message. Values
+// come from alerts, so this module makes sure that `<0/>` is shown as it is.
 
 import { type MessageDescriptor, setupI18n } from '@lingui/core'
 import { TransNoContext, type TransProps } from '@lingui/react/server'
@@ -30,7 +29,7 @@ export function Trans({ values, ...props }: TransProps) {
 }
 
 function literal(value: unknown): unknown {
-  if (typeof value !== 'number') return String(value ?? '').replaceAll('\\', '\\x5c')
+  if (typeof value !== 'number') return String(value ?? '')
   // Lingui computes with the number to select a plural, and concatenates it to show it.
   return { [Symbol.toPrimitive]: (hint: string) => (hint === 'default' ? formatNumber(value) : value) }
 }

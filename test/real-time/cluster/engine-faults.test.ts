@@ -190,7 +190,7 @@ test('with TLS, a member trusts the authorities in SSL_CERT_FILE', { tags: ['red
   await using server = createServer({ cert, key }).listen(0, '127.0.0.1')
   await once(server, 'listening')
   // A client that does not trust the certificate sends no command.
-  const commands: Buffer[] = []
+  const commands: unknown[] = []
   server.on('secureConnection', (socket) => socket.on('data', (data) => commands.push(data)).on('error', () => {}))
   await using router = await startRouter('tocsin', {
     configFile: await scratch.write('a.yml', 'route: { receiver: a }\nreceivers: [{ name: a }]'),

@@ -9,12 +9,10 @@ import { run } from '../../support/processes/child-process.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 
 const bin = join(import.meta.dirname, '../../../bin/tocsin')
-const claimOldVersion = 'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "20.0.0" })'
 
 describe.each([
   ['directly', []],
   ['by Node.js', [nodeExecutable]],
-  ['by a Node.js that is too old', [nodeExecutable, '--import', claimOldVersion]],
 ])('run %s', (_, interpreter) => {
   test('it serves, reloads on SIGHUP, and stops on SIGTERM', async () => {
     await using scratch = await scratchDirectory()

@@ -44,7 +44,7 @@ export const routerUnderTest: RouterKind = process.env.TOCSIN_E2E_SERVER === 'al
 const project = join(import.meta.dirname, '../../..')
 
 /** The Node.js that runs the server. */
-export const nodeExecutable = join(project, 'node_modules/.bin/node')
+export const nodeExecutable = process.execPath
 
 /** Starts the built server; flags follow. */
 export const serverCommand = tocsinCommand(join(project, 'dist/main.js'))

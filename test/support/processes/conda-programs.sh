@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the API server of Kubernetes, etcd and Node.js 24.8 from conda-forge into .peers, unless they are there already.
+# Installs the API server of Kubernetes, etcd and Node.js 26.1 from conda-forge into .peers, unless they are there already.
 set -euo pipefail
 peers=$(cd "$(dirname "$0")/../../.." && pwd)/.peers
 
@@ -11,4 +11,4 @@ provide() {
 }
 
 provide kubernetes kube-apiserver kubernetes-server=1.34 etcd
-provide node node nodejs=24.8
+provide node-26.1 node nodejs=26.1

@@ -4,7 +4,6 @@ import { execFileSync } from 'node:child_process'
 import { hash } from 'node:crypto'
 import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { nodeFromNpm } from '../../../scripts/release/node-build.ts'
 import { scratchDirectory } from '../scratch-directory.ts'
 import { recordingServer } from './recording-server.ts'
 
@@ -15,7 +14,7 @@ import { recordingServer } from './recording-server.ts'
  */
 export async function nodeMirror(program: string, edit = (line: string) => line) {
   await using scratch = await scratchDirectory()
-  const { version } = nodeFromNpm()
+  const version = process.versions.node
   const name = `node-v${version}-${process.platform}-${process.arch}`
   cpSync(program, join(scratch.path, name, 'bin/node'), { dereference: true })
   writeFileSync(join(scratch.path, name, 'LICENSE'), 'from the mirror')

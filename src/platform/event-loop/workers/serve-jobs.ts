@@ -17,7 +17,7 @@ export function serveJobs(jobs: Jobs): void {
   let lastCall = 0
   const send = (message: FromWorker, moved: readonly ArrayBuffer[] = []): void => {
     if (parentPort === null) process.send?.(message)
-    else parentPort.postMessage(message, moved)
+    else parentPort.postMessage(message, [...moved])
   }
   onBugReport((report) => send({ type: 'bug', report }))
   // The pool receives the uncaught exception of a thread, but not that of a process.

@@ -93,7 +93,8 @@ async function sign(token: {
   claims: Readonly<Record<string, JsonValue>>
 }): Promise<string> {
   // Few installations sign assertions, so the others do not load the library at their start.
-  const { CompactSign } = await import('jose')
+  // Loading jose's index on demand would keep the bundler from merging chunks.
+  const { CompactSign } = await import('jose/jws/compact/sign')
   const header = { alg: token.algorithm, ...(token.keyId === '' ? {} : { kid: token.keyId }), typ: 'JWT' }
   try {
     const claims = Buffer.from(goJson(token.claims))

@@ -59,7 +59,7 @@ export class ProtobufMessage {
     return (this.#fields.get(field) ?? []).flatMap((value) => {
       if (!(value instanceof Uint8Array)) return [BigInt(value)]
       const packed: bigint[] = []
-      for (const reader = new ByteReader(value); !reader.isAtEnd; ) packed.push(reader.varint())
+      for (const reader = new ByteReader(value); !reader.isAtEnd;) packed.push(reader.varint())
       return packed
     })
   }
@@ -68,7 +68,7 @@ export class ProtobufMessage {
   encodedAfter(field: number): Uint8Array {
     if (![...this.#fields.keys()].some((number) => number > field)) return new Uint8Array()
     const encoded: Uint8Array[] = []
-    for (const reader = new ByteReader(this.#bytes); !reader.isAtEnd; ) {
+    for (const reader = new ByteReader(this.#bytes); !reader.isAtEnd;) {
       const start = reader.position
       const tag = reader.number()
       fieldValue(tag & 7, reader)
@@ -97,7 +97,7 @@ export function readDelimited<T>(
   const found: T[] = []
   let gaps = 0
   let inGap = false
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const message = readMessage(bytes.subarray(at), read)
     if (message === undefined) {
       if (!inGap) gaps++
@@ -116,7 +116,7 @@ export function readDelimited<T>(
  * has the originals.
  */
 export function* eachDelimited(bytes: Uint8Array): Generator<ProtobufMessage> {
-  for (const reader = new ByteReader(bytes); !reader.isAtEnd; ) yield new ProtobufMessage(reader.bytes(reader.number()))
+  for (const reader = new ByteReader(bytes); !reader.isAtEnd;) yield new ProtobufMessage(reader.bytes(reader.number()))
 }
 
 function readMessage<T>(

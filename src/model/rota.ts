@@ -89,7 +89,7 @@ export function dutyAt(rota: Rota, overrides: readonly Override[], at: Instant):
 /** Yields the shift at `from`, and all later ones. Unlike in `dutyAt`, replacing someone is a shift of its own. */
 export function* shiftsFrom(rota: Rota, overrides: readonly Override[], from: Instant): Generator<Shift> {
   const isSame = (one: OnCall, other: OnCall) => one.receiver === other.receiver && one.insteadOf === other.insteadOf
-  for (let at = from; Number.isFinite(at); ) {
+  for (let at = from; Number.isFinite(at);) {
     const shift = extend({ rota, overrides, at }, isSame)
     yield shift
     at = shift.endsAt

@@ -68,7 +68,7 @@ async function exists(path: string): Promise<boolean> {
  */
 function segmentPattern(segment: string): RegExp {
   let source = ''
-  for (let rest = segment; rest !== ''; ) {
+  for (let rest = segment; rest !== '';) {
     const [token, translated] = nextToken(rest)
     source += translated
     rest = rest.slice(token.length)

@@ -32,7 +32,7 @@ export class RouteReceiver {
     const { clock, peerTimeout = 0 } = this.#sources
     const deadline = clock.now() + maxHeadStart
     // A later flush may replace the message before it has been tried. In that case, wait for the new message too.
-    for (let awaited: unknown; awaited !== this.#headStart && clock.now() < deadline; ) {
+    for (let awaited: unknown; awaited !== this.#headStart && clock.now() < deadline;) {
       awaited = this.#headStart
       await withTimeout(deadline - clock.now(), this.#headStart, clock)
     }

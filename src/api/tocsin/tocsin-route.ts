@@ -58,9 +58,7 @@ export interface TocsinRequest<Parameters = unknown, Body = unknown> {
 
 /** `json` and `stream` have the status 200, and are compressed for clients that accept it. */
 export type TocsinResponse<Result = never> =
-  | { readonly json: Result }
-  | { readonly stream: Readable; readonly contentType?: string }
-  | ApiResponse
+  { readonly json: Result } | { readonly stream: Readable; readonly contentType?: string } | ApiResponse
 
 /** How a body is read before its schema is applied. */
 export interface BodyFormat {

@@ -16,7 +16,7 @@ function setUp() {
     queue.matches({ client, password, hash: 'hash', signal })
   /** Finishes all comparisons, one after the other. */
   const finishAll = async (): Promise<void> => {
-    for (let before = -1; before < compared.length; ) {
+    for (let before = -1; before < compared.length;) {
       before = compared.length
       finish()
       await new Promise((resolve) => setImmediate(resolve))

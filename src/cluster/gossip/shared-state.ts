@@ -116,7 +116,7 @@ export class SharedState implements Application {
   async #sendChanges(): Promise<void> {
     await nextIteration()
     try {
-      for (let hasSent = true; hasSent; ) {
+      for (let hasSent = true; hasSent;) {
         hasSent = false
         for (const [table, changes] of this.#changes) {
           if (changes.size === 0) continue

@@ -72,7 +72,7 @@ export class StreamReader {
       throw new ProtocolError('the message is too large')
     if (this.#buffered.length >= length) return
     const parts = [this.#buffered]
-    for (let size = this.#buffered.length; size < length; ) {
+    for (let size = this.#buffered.length; size < length;) {
       const { done, value } = await this.#chunks.next()
       if (done === true) throw new ProtocolError('the connection was closed in the middle of a message')
       parts.push(value)

@@ -195,7 +195,7 @@ export class ClaimedTurns implements Turns {
 
   async #awaitClaim(key: string): Promise<boolean> {
     const attempts = this.#attemptsOf(key)
-    for (let wait = 0; ; ) {
+    for (let wait = 0; ;) {
       if (wait > 0 && !(await this.#wait(attempts, wait))) return false
       const othersFirst = this.#precedenceOf(attempts)
       if (othersFirst > 0 && !(await this.#wait(attempts, othersFirst))) return false

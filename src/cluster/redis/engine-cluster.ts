@@ -298,7 +298,7 @@ class EngineCluster implements Cluster {
   }
 
   async #followChanges(database: RedisDatabase, since: string): Promise<never> {
-    for (let entry = since; ; ) {
+    for (let entry = since; ;) {
       const { lastEntry, rows } = await database.changesAfter(entry)
       entry = lastEntry
       for (const table of this.#tables) await table.receive(rows)

@@ -83,7 +83,7 @@ function* forecast(
 
 /** Yields to the event loop only after `budgets.explanation`, so that most explanations describe a single moment. */
 async function runAtOnceIfShort<T>(steps: Chunked<T>, { clock, scheduler }: ExplainDeps): Promise<T> {
-  for (const until = clock.now() + budgets.explanation; clock.now() < until; ) {
+  for (const until = clock.now() + budgets.explanation; clock.now() < until;) {
     const step = steps.next()
     if (step.done) return step.value
   }

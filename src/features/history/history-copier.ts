@@ -105,7 +105,7 @@ export class HistoryCopier implements AsyncDisposable {
     this.#size = size
     // `copyFile` needs a name for the copy, and cannot be cancelled.
     const buffer = Buffer.allocUnsafeSlow(mebibyte)
-    for (let position = 0; position < size; ) {
+    for (let position = 0; position < size;) {
       signal.throwIfAborted()
       const chunk = await readChunk(original, buffer, position)
       await copy.writeFile(chunk)
@@ -128,7 +128,7 @@ async function openUnnamed(path: string): Promise<FileHandle> {
 }
 
 async function* chunksOf(file: FileHandle, size: number, onProgress: () => void): AsyncGenerator<Buffer> {
-  for (let position = 0; position < size; ) {
+  for (let position = 0; position < size;) {
     const chunk = await readChunk(file, Buffer.allocUnsafeSlow(chunkSize), position)
     position += chunk.length
     onProgress()

@@ -19,7 +19,7 @@ test.each([
   database.write({ entries, repetitions: [] })
 
   const pages: ScannedColumns[] = []
-  for (let after: HistoryPosition | undefined = { at: 0, id: 0 }; after !== undefined; ) {
+  for (let after: HistoryPosition | undefined = { at: 0, id: 0 }; after !== undefined;) {
     const page = database.scan({ kinds: ['notification sent'], after, to: 6000 })
     pages.push(JSON.parse(page.columns))
     after = page.next

@@ -10,14 +10,7 @@ import type { HistoryQueue } from './queue/history-queue.ts'
 
 /** The methods of a store that only read. */
 export type ReadingMethod =
-  | 'search'
-  | 'scan'
-  | 'lookUp'
-  | 'summarize'
-  | 'pastAlerts'
-  | 'pastLabels'
-  | 'configAt'
-  | 'payloadOf'
+  'search' | 'scan' | 'lookUp' | 'summarize' | 'pastAlerts' | 'pastLabels' | 'configAt' | 'payloadOf'
 
 /** What readers can ask of the history. */
 export interface HistoryReader extends Pick<HistoryStore, ReadingMethod> {

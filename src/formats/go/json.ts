@@ -14,13 +14,7 @@ export interface SortedLabels {
 
 /** A decoded YAML or JSON document. Integers beyond 2^53 are bigints. */
 export type JsonValue =
-  | null
-  | boolean
-  | number
-  | bigint
-  | string
-  | readonly JsonValue[]
-  | { readonly [key: string]: JsonValue }
+  null | boolean | number | bigint | string | readonly JsonValue[] | { readonly [key: string]: JsonValue }
 
 /**
  * Matches ASCII text that needs no escapes, as most strings do. This test is a fast path that takes half as long as

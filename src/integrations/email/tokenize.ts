@@ -29,7 +29,7 @@ const controlCharacter = /[^\t -~\x80-\uffff]/
 export function tokenize(text: string): Tokens {
   const offsets = [0]
   let shape = ''
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const end = tokenEnd(text, start)
     if (end < 0) shape += text[start] === '(' ? 'C' : '?'
     else shape += kindOf(text.slice(start, end))

@@ -61,7 +61,7 @@ export function readHostList(matcher: Matcher): readonly ListedHost[] | undefine
   if (onlyValues !== undefined || type !== '=~') return onlyValues?.map(exactValue)
   const hosts: ListedHost[] = []
   group.lastIndex = 0
-  for (let hasMore = true; hasMore; ) {
+  for (let hasMore = true; hasMore;) {
     const [isFound, several, single = '', domains, source, bar] = group.exec(value) ?? []
     const suffix = (Object.keys(suffixes) as ListedHost['suffix'][]).find((each) => suffixes[each] === source)
     if (isFound === undefined || suffix === undefined) return undefined

@@ -7,8 +7,7 @@ import { type Token, tokenize } from './tokenize.ts'
 
 /** What a flag does. For a flag that is accepted only for compatibility, why it has no effect. */
 export type FlagPurpose =
-  | { readonly help: string; readonly noEffect?: never }
-  | { readonly help?: never; readonly noEffect: string }
+  { readonly help: string; readonly noEffect?: never } | { readonly help?: never; readonly noEffect: string }
 
 /** A flag of the command line: how its value is parsed, and what --help and the reference documentation show. */
 export type Flag<T> = FlagPurpose & {

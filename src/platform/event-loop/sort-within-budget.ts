@@ -31,7 +31,7 @@ export async function sortWithinBudget<T>(
       const middle = Math.min(start + width, from.length)
       let right = middle
       const end = Math.min(start + 2 * width, from.length)
-      for (let next = start; next < end; ) {
+      for (let next = start; next < end;) {
         const takeLeft = right >= end || (left < middle && compare(from[left] as T, from[right] as T) <= 0)
         to[next++] = from[takeLeft ? left++ : right++] as T
         if (next % chunkLength === 0 && budget.isExhausted) await budget.yield()

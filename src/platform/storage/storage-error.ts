@@ -12,15 +12,7 @@ import { reportIfBug } from '../bug-reports.ts'
  * its new one. `stalled`: the disk does not respond. `no locks`: the file system cannot lock files.
  */
 export type StorageErrorCode =
-  | 'in use'
-  | 'no locks'
-  | 'newer'
-  | 'full'
-  | 'unwritable'
-  | 'corrupt'
-  | 'closed'
-  | 'two states'
-  | 'stalled'
+  'in use' | 'no locks' | 'newer' | 'full' | 'unwritable' | 'corrupt' | 'closed' | 'two states' | 'stalled'
 
 /** An error of the storage. The message names the file and the reason, and says what the user can do. */
 export class StorageError extends Error {

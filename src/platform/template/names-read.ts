@@ -41,7 +41,7 @@ export function namesRead(text: string, templates: TemplateSet): readonly NameRe
 
 /** Yields the nodes in the order of the text. Recursion could exhaust the stack for a deeply nested template. */
 function* nodesIn(body: unknown): Generator<Site> {
-  for (const pending = [body]; pending.length > 0; ) {
+  for (const pending = [body]; pending.length > 0;) {
     const value = pending.pop()
     if (typeof value !== 'object' || value === null) continue
     if ('kind' in value) yield value as Site // The caller ignores anything else that has a kind.

@@ -84,7 +84,7 @@ async function recordCase({ one, server }: StartedCase, { url }: RecordedServer)
     }
     const begun = Date.now()
     let last = begun
-    for (let seen = before; ; ) {
+    for (let seen = before; ;) {
       await new Promise((resolve) => setTimeout(resolve, 50))
       const count = server.requests().length
       if (count > seen) {

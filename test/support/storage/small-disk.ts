@@ -42,7 +42,7 @@ export async function mountSmallDisk(folder: string, { files = 100, size = '4m' 
 function fillFile(path: string): void {
   const file = openSync(path, 'w')
   try {
-    for (const block = Buffer.alloc(4096, 1); ; ) writeSync(file, block)
+    for (const block = Buffer.alloc(4096, 1); ;) writeSync(file, block)
   } catch (error) {
     if (!(error instanceof Error && 'code' in error && error.code === 'ENOSPC')) throw error
   } finally {

@@ -45,7 +45,7 @@ export function scenarioSteps(
     for (const team of ['a', 'b', 'c', 'd']) {
       for (const instance of ['1', '2']) {
         const labels = { team, instance }
-        for (let now = random(5_400_000); now < scenarioEnd * 1000; ) {
+        for (let now = random(5_400_000); now < scenarioEnd * 1000;) {
           const fires: Second = now / 1000
           const lasts = 1000 + random(3_600_000)
           // Half of them resolve at their posted end, the others by another post.

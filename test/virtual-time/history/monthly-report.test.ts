@@ -104,7 +104,7 @@ async function fiveWeeks(seed: number) {
               }))
           answers.push({ at: server.now(), alert })
         }
-        for (let at = random(50_000); at < 35 * 86_400; ) {
+        for (let at = random(50_000); at < 35 * 86_400;) {
           const lasts = 100 + random(900 * 6 ** random(3))
           events.push([at + 0.25, () => server.fire(name, { team, host })])
           events.push([at + lasts + 0.25, () => server.resolve(name, { team, host })])

@@ -59,7 +59,7 @@ export async function encodeFrame({ firstId, entryCount, bytes, repetitions }: E
 
 /** Yields the frames of a file up to the first one that is incomplete or damaged. */
 export function* framesIn(file: Buffer): Generator<Frame> {
-  for (let start = 0; start + headerSize <= file.length; ) {
+  for (let start = 0; start + headerSize <= file.length;) {
     const end = start + 8 + file.readUInt32LE(start)
     const frame = file.subarray(start, end)
     if (end > file.length || frame.length < headerSize || crc32(frame.subarray(8)) !== frame.readUInt32LE(4)) return

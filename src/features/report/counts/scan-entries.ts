@@ -40,7 +40,7 @@ export async function scanEntries(
     decode: (text: string) => T,
   ): Promise<void> {
     if (cache.size > maxCached) cache.clear()
-    for (const left = [...new Set(ids.filter((id) => !cache.has(id)))]; left.length > 0; ) {
+    for (const left = [...new Set(ids.filter((id) => !cache.has(id)))]; left.length > 0;) {
       const some = left.splice(0, idsPerCall)
       const texts = await history.lookUp({ column, ids: some })
       for (const [index, id] of some.entries()) cache.set(id, decode(texts[index] ?? ''))
@@ -69,7 +69,7 @@ export async function scanEntries(
 
 /** Yields the pages of a scan. The history's thread reads the next page while the caller works on one. */
 export async function* scanPages(history: ReportSource['history'], query: HistoryScan): AsyncGenerator<ScannedColumns> {
-  for (let coming: Promise<ScannedPage> | undefined = history.scan(query); coming !== undefined; ) {
+  for (let coming: Promise<ScannedPage> | undefined = history.scan(query); coming !== undefined;) {
     const { columns, next }: ScannedPage = await coming
     coming = next && history.scan({ ...query, after: next })
     // The caller may stop, or fail, before it asks for that page.

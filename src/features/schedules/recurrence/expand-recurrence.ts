@@ -93,7 +93,7 @@ function* cronStarts(expression: string, { zone, span }: Search): Generator<Cand
   const zoned = new Cron(expression, { timezone: zone.name, sloppyRanges })
   // If an expression has several times of the day, croner omits those that the clocks skip. In UTC, it lists them all.
   const local = new Cron(expression, { utcOffset: 0, sloppyRanges })
-  for (let previous = span.first - 1; previous < span.last; ) {
+  for (let previous = span.first - 1; previous < span.last;) {
     let time = nextRun(local, localTimeOf(previous, zone))
     const plain = time - (localTimeOf(previous, zone) - previous)
     // In a zone, croner is many times slower, which is needed only when the clocks change.

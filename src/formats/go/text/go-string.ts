@@ -52,7 +52,7 @@ function decodeWithEscapes(bytes: Uint8Array): string {
   const pieces: string[] = []
   const units = new Uint16Array(unitsPerCall)
   let count = 0
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = characterLength(bytes, at)
     const point = length === 0 ? escapeBase + (bytes[at] as number) : codePointAt(bytes, at, length)
     at += Math.max(length, 1)

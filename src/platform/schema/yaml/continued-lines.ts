@@ -122,7 +122,7 @@ function closingQuote(text: string, from: number, quote: string): number | undef
 
 /** Returns the length of the previous line that is not blank, which is always more than the required indentation. */
 function sufficientIndentation(text: string, start: number): number {
-  for (let end = start - 1; end > 0; ) {
+  for (let end = start - 1; end > 0;) {
     const begin = text.lastIndexOf('\n', end - 1) + 1
     const line = text.slice(begin, end)
     if (line.trim() !== '') return Math.min(line.length, 1000)

@@ -66,7 +66,7 @@ function readColumns(payload: Buffer): readonly (string | number | null)[] | und
   if (headerLength === undefined || headerLength.value > payload.length) return undefined
   const values: (string | number | null)[] = []
   let at = headerLength.value
-  for (let typeAt = headerLength.end; typeAt < headerLength.value; ) {
+  for (let typeAt = headerLength.end; typeAt < headerLength.value;) {
     const type = readVarint(payload, typeAt)
     if (type === undefined) return undefined
     typeAt = type.end

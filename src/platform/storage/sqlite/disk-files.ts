@@ -103,7 +103,7 @@ export class DiskFiles {
   /** Returns no rows at the end. */
   nextRows(): readonly ReadRow[] {
     const rows: ReadRow[] = []
-    for (let length = 0; length < maxRowsLength; ) {
+    for (let length = 0; length < maxRowsLength;) {
       const next = this.#reading?.next()
       if (next === undefined || next.done) break
       length += next.value.row.value.length

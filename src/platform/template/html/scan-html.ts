@@ -42,7 +42,7 @@ export function scanHtml(text: string, start: ScanState): Scan {
   const parts: string[] = []
   let state = start
   let lastOpening: number | undefined
-  for (let index = 0; index < text.length; ) {
+  for (let index = 0; index < text.length;) {
     const segment = state.quote === undefined ? applyRule(text, index, state) : attributeValue(text, index, state)
     if (state.mode === 'text' && segment.state.mode !== 'text') lastOpening = index
     parts.push(segment.output)
@@ -60,7 +60,7 @@ export function stripTags(html: string): string {
   let text = ''
   let state = inText
   try {
-    for (let index = 0; index < html.length; ) {
+    for (let index = 0; index < html.length;) {
       const segment = skimAt(html, index, state)
       const isFirstMarkup = text.length === index
       index += segment.source.length
@@ -122,7 +122,7 @@ function valueAt(text: string, index: number, quote: string): string {
 function stateInValue(decoded: string, start: ScanState, end: number): ScanState {
   let state = start
   try {
-    for (let index = 0; index < decoded.length; ) {
+    for (let index = 0; index < decoded.length;) {
       const segment = applyRule(decoded, index, state)
       state = segment.state
       index += segment.source.length

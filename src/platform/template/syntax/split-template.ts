@@ -93,7 +93,7 @@ function endOfComment(source: string, start: number): Token {
 
 function tokensFrom(source: string, start: number): Token[] {
   const tokens: Token[] = []
-  for (let offset = start; ; ) {
+  for (let offset = start; ;) {
     const token = tokenAt(source, skip(gap, source, offset))
     tokens.push(token)
     if (token.kind === 'invalid' || token.text === '}}') return tokens

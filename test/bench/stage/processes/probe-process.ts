@@ -14,8 +14,7 @@ export interface WorstTimes {
 
 /** Messages to the parent process. */
 export type FromProbes =
-  | { readonly type: 'probing' }
-  | { readonly type: 'stopped'; readonly worst: WorstTimes; readonly refused: number }
+  { readonly type: 'probing' } | { readonly type: 'stopped'; readonly worst: WorstTimes; readonly refused: number }
 
 const interval = 50
 

@@ -74,15 +74,16 @@ interface RotaProps {
 }
 
 function Rota({ name, shifts, isOutOfBounds, children: chart }: RotaProps) {
-  const { client } = useServices()
-  const now = useNow()
+  const { client, clock } = useServices()
+  // Renders again every second. Its value may be two seconds old, and so before the start of a new override.
+  useNow()
   const mayOverride = useMaySilence() && !isOutOfBounds
   const colleaguesOf = useColleagues()
   const replacedIn = useReplaced()
   const mayReplace = (shift: WireShift): boolean => mayOverride && colleaguesOf(replacedIn(shift)).length > 0
   const [chosen, choose] = useState<WireShift>()
-  // `now` is rounded down, and an override begins within the second.
-  const [current, ...later] = shifts.filter(({ endsAt }) => Date.parse(endsAt) >= now + 1000)
+  // The page only estimates the server's time, so a shift counts as over a second early.
+  const [current, ...later] = shifts.filter(({ endsAt }) => Date.parse(endsAt) >= clock.now() + 1000)
   if (current === undefined) return null
   const calendar = `api/tocsin/v1/shifts?${new URLSearchParams({ receiver: name, format: 'ics' })}`
   return (

@@ -120,7 +120,9 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}' }] }]
   expect(groups.map(arrivedOf)).toEqual(complete)
   expect(arrivedOf('Silenced')).toEqual([])
 
-  await first.post('/api/v2/silences', { ...silence, id: silenceID, comment: 'changed' })
+  // The server has moved the start to its own time. With a start in another second, a new silence would replace it.
+  const { startsAt } = (await first.get(`/api/v2/silence/${silenceID}`)) as { readonly startsAt: string }
+  await first.post('/api/v2/silences', { ...silence, id: silenceID, startsAt, comment: 'changed' })
   // An Alertmanager passes a change to random members. If that is only one that is stopping, the third has to wait for
   // the next exchange of the whole state. So the change has to arrive before the stop.
   for (const router of routers)

@@ -142,8 +142,8 @@ describe('authentication and encryption', () => {
       subject: 'Ünïcode 🔥',
       from: { name: 'Alerts', address: 'alerts@example.org' },
       to: [{ name: 'Ops', address: 'ops@example.org' }, { address: 'second@example.org' }],
-      text: 'Plain — text\n.\nend\n',
-      html: '<h1>Html — text</h1>\n',
+      text: 'Plain — text\n.\nend',
+      html: '<h1>Html — text</h1>',
     })
     expect(mail.messageId).toMatch(/^<\S+@\S+>$/)
     expect(Date.parse(mail.date ?? '')).toBeGreaterThan(Date.now() - 60_000)

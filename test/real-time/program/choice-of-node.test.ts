@@ -28,13 +28,15 @@ async function runWith(nodes: { system?: string; own?: string }, ...command: str
   write('scripts/packages-installed.mjs', '')
   for (const path of ['bin/tocsin', 'scripts/setup']) cpSync(join(project, path), join(scratch.path, path))
   mkdirSync(join(scratch.path, 'system'))
-  for (const tool of ['dirname', 'readlink', 'uname']) {
+  for (const tool of ['dirname', 'readlink']) {
     const { stdout } = await run(['sh', '-c', `command -v ${tool}`])
     symlinkSync(stdout.trim(), join(scratch.path, 'system', tool))
   }
   if (nodes.system) write('system/node', `#!/bin/sh\n${nodes.system}\n`)
   if (nodes.own) write('bin/node', `#!/bin/sh\n${nodes.own}\n`)
-  return await run(['env', `PATH=${scratch.path}/system`, '/bin/sh', ...command], { cwd: scratch.path })
+  return await run(['env', '-u', 'npm_node_execpath', `PATH=${scratch.path}/system`, '/bin/sh', ...command], {
+    cwd: scratch.path,
+  })
 }
 
 test("an archive's own Node.js comes before the system's", async () => {
@@ -66,4 +68,10 @@ test.each([
   const refusal = { code: 1, stderr: expect.stringMatching(`26 or newer.*v${version}`) }
   const result = await runWith({ system: claiming(version) }, 'scripts/setup', 'packages')
   expect(result).toMatchObject(isAccepted ? { code: 0, stderr: '' } : refusal)
+})
+
+test('the set-up checks the Node.js that runs npm, not one that npm has put on the PATH', async () => {
+  const nodes = { system: claiming('26.1.0'), own: claiming('22.19.0') }
+  const result = await runWith(nodes, '-c', 'npm_node_execpath=$PWD/bin/node /bin/sh scripts/setup packages')
+  expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining('v22.19.0') })
 })

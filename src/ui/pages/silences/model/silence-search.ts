@@ -115,19 +115,22 @@ function testsFor(
 function searchAlerts(term: Term, alerts: readonly WireAlert[]) {
   const whole = new Set<string>()
   const partial = new Set<string>()
-  let isHost = false
   const kindOf = cached((value: string) => {
     const lower = value.toLowerCase()
     if (isWhole(term, lower)) return whole
     return term.name === undefined && lower.includes(term.text) && partial
   })
   for (const { labels, status } of alerts)
-    for (const name of status.silencedBy.length > 0 ? Object.keys(labels) : hostLabels) {
-      const value = labels[name]
-      const ids = value !== undefined && hasName(term, name) && kindOf(value)
-      isHost ||= ids === whole && hostLabels.includes(name)
+    for (const name of status.silencedBy.length > 0 ? Object.keys(labels) : []) {
+      const ids = hasName(term, name) && kindOf(labels[name] ?? '')
       if (ids) for (const id of status.silencedBy) ids.add(id)
     }
+  // Without the cache, which costs more than it saves if most values differ, as hosts do.
+  const isHost = hostLabels
+    .filter((name) => hasName(term, name))
+    .some((name) =>
+      alerts.some(({ labels }) => labels[name] !== undefined && isWhole(term, labels[name].toLowerCase())),
+    )
   return { whole, partial, isHost }
 }
 

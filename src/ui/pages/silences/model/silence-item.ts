@@ -8,6 +8,7 @@ import { cached } from '../../../cached.ts'
 import { type Labels, matchesAll } from '../../../filter/labels.ts'
 import { fromWireMatcher } from '../../../silences/wire-silence.ts'
 import { searchSilences } from './silence-search.ts'
+import { type SilenceTexts, silenceTexts } from './silence-texts.ts'
 import type { ListedState, SilenceOrder, SilenceState } from './silences-view.ts'
 
 export interface SilenceItem {
@@ -18,6 +19,7 @@ export interface SilenceItem {
   readonly receivers: readonly (readonly Matcher[])[]
   readonly startsAt: Instant
   readonly endsAt: Instant
+  readonly texts: SilenceTexts
 }
 
 export function toSilenceItem(silence: WireSilence): SilenceItem {
@@ -31,6 +33,7 @@ export function toSilenceItem(silence: WireSilence): SilenceItem {
     receivers,
     startsAt: Date.parse(silence.startsAt),
     endsAt: Date.parse(silence.endsAt),
+    texts: silenceTexts(silence, matchers.concat(...alternatives, ...receivers)),
   }
 }
 

@@ -3,11 +3,10 @@
 
 import type { WireAlert, WireSilence } from '../../../../api/v2/schema.ts'
 import { type HostAddress, parseHostAddress } from '../../../../model/labels/host-address.ts'
-import { readHostList } from '../../../../model/matchers/host-list.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import { cached } from '../../../cached.ts'
 import { hostLabels } from '../../../silences/host-words.ts'
-import { ownAnnotations, scheduleIdOf } from '../../../silences/wire-silence.ts'
+import { isNegative, type SilenceTexts, spelledOut, typedForms } from './silence-texts.ts'
 
 /** A silence with its parsed matchers. */
 interface Searched {
@@ -15,6 +14,7 @@ interface Searched {
   readonly matchers: readonly Matcher[]
   readonly alternatives: readonly (readonly Matcher[])[]
   readonly receivers: readonly (readonly Matcher[])[]
+  readonly texts: SilenceTexts
 }
 
 export interface SearchResult<Item> {
@@ -30,16 +30,16 @@ export function searchSilences<Item extends Searched>(
   search: string,
   alerts: readonly WireAlert[],
 ): SearchResult<Item> {
-  let meant = all
-  let found = all
-  for (const term of searchTerms(search).map(parseTerm)) {
-    if (term.text === '') continue
-    const { means, contains } = testsFor(term, all, alerts)
-    meant = meant.filter(means)
-    found = found.filter((item) => means(item) || contains(item))
-  }
-  const listed = new Set(meant)
-  return { meant, partial: found.filter((item) => !listed.has(item)) }
+  const tests = searchTerms(search)
+    .map(parseTerm)
+    .filter(({ text }) => text !== '')
+    .map((term) => testsFor(term, all, alerts))
+  const { meant = [], partial = [] } = Object.groupBy(all, (item) => {
+    const others = tests.filter(({ means }) => !means(item))
+    if (others.length === 0) return 'meant'
+    return others.every(({ contains }) => contains(item)) ? 'partial' : 'neither'
+  })
+  return { meant, partial }
 }
 
 /**
@@ -84,34 +84,45 @@ function testsFor(
   alerts: readonly WireAlert[],
 ): { readonly means: Test; readonly contains: Test } {
   const inAlerts = searchAlerts(term, alerts)
-  const named = new Set(
-    all.filter(
-      (item) =>
-        inAlerts.whole.has(item.silence.id) ||
-        textsOf(item).values.some(([name, value]) => hasName(term, name) && isWhole(term, value)),
-    ),
-  )
-  const contains: Test = (item) => {
-    const { text, negatives, ids } = textsOf(item)
-    return (
-      text.includes(term.text) ||
-      (/![=~]/.test(term.text) && negatives.includes(term.text)) ||
-      ids.some((id) => id.startsWith(term.text)) ||
-      inAlerts.partial.has(item.silence.id)
-    )
-  }
+  const named = new Set(all.filter((item) => inAlerts.whole.has(item.silence.id) || hasWholeValue(item.texts, term)))
+  const hasText = textTest(term)
+  const contains: Test = (item) => inAlerts.partial.has(item.silence.id) || hasText(item)
   // A pattern does not make a term whole, because `db-.*` also matches the `db-` of someone who is still typing.
-  const isNarrowed = named.size > 0 || inAlerts.isHost
+  const isNarrowed = named.size > 0 || isHostOfAlert(term, alerts)
   return {
     contains,
     means: (item) =>
       named.has(item) ||
       (!isNarrowed && contains(item)) ||
-      [item.matchers, ...item.alternatives].some((set) => covers(set, term)),
+      covers(item.matchers, term) ||
+      item.alternatives.some((set) => covers(set, term)),
   }
 }
 
-/** Returns the ids of the silences whose alerts have the term, and whether it is the host of any alert. */
+function hasWholeValue({ text, values }: SilenceTexts, term: Term): boolean {
+  return (
+    text.includes(term.host?.name ?? term.lowerValue) &&
+    values.some(([name, value]) => hasName(term, name) && isWhole(term, value))
+  )
+}
+
+/** Returns a test for whether a text of a silence contains the term, or an id begins with it. */
+function textTest({ text: wanted }: Term): Test {
+  const isNegation = /![=~]/.test(wanted)
+  // Writing out all matchers is slow. Only a term such as `job="no` needs it, and only for a silence with its words.
+  const words = wanted.split(/[=~"\\]/)
+  return ({ texts: { text, negatives, ids }, matchers, alternatives, receivers }) =>
+    text.includes(wanted) ||
+    (isNegation && negatives.includes(wanted)) ||
+    ids.some((id) => id.startsWith(wanted)) ||
+    (words.length > 1 &&
+      words.every((word) => text.includes(word)) &&
+      matchers
+        .concat(...alternatives, ...receivers)
+        .some((each) => !isNegative(each) && typedForms(each).includes(wanted)))
+}
+
+/** Returns the ids of the silences whose alerts have the term. */
 function searchAlerts(term: Term, alerts: readonly WireAlert[]) {
   const whole = new Set<string>()
   const partial = new Set<string>()
@@ -125,13 +136,23 @@ function searchAlerts(term: Term, alerts: readonly WireAlert[]) {
       const ids = hasName(term, name) && kindOf(labels[name] ?? '')
       if (ids) for (const id of status.silencedBy) ids.add(id)
     }
-  // Without the cache, which costs more than it saves if most values differ, as hosts do.
-  const isHost = hostLabels
-    .filter((name) => hasName(term, name))
-    .some((name) =>
-      alerts.some(({ labels }) => labels[name] !== undefined && isWhole(term, labels[name].toLowerCase())),
-    )
-  return { whole, partial, isHost }
+  return { whole, partial }
+}
+
+/** So that only the first key of a search reads all alerts of a response. */
+const knownHosts = new WeakMap<readonly WireAlert[], ReadonlyMap<string, readonly string[]>>()
+
+function isHostOfAlert(term: Term, alerts: readonly WireAlert[]): boolean {
+  const byLabel = knownHosts.get(alerts) ?? hostsByLabel(alerts)
+  knownHosts.set(alerts, byLabel)
+  return [...byLabel].some(([label, hosts]) => hasName(term, label) && hosts.some((host) => isWhole(term, host)))
+}
+
+function hostsByLabel(alerts: readonly WireAlert[]): ReadonlyMap<string, readonly string[]> {
+  const byLabel = new Map(hostLabels.map((label) => [label, [] as string[]]))
+  for (const { labels } of alerts)
+    for (const label in labels) byLabel.get(label)?.push((labels[label] ?? '').toLowerCase())
+  return byLabel
 }
 
 function hasName({ name }: Term, label: string): boolean {
@@ -168,71 +189,4 @@ function covers(set: readonly Matcher[], { name, value }: Term): boolean {
 function excludes(matcher: Matcher, value: string): boolean {
   const term = parseTerm(value)
   return !matcher.matches(value) || spelledOut(matcher).some((each) => isWhole(term, each.toLowerCase()))
-}
-
-function isNegative({ type }: Matcher): boolean {
-  return type.startsWith('!')
-}
-
-/** What the search looks at in a silence, in lower case. */
-interface SilenceTexts {
-  /** The values of matchers and annotations with their names, and the creator. */
-  readonly values: readonly (readonly [name: string, value: string])[]
-  /** Everything but the ids and the values of negative matchers. */
-  readonly text: string
-  readonly negatives: string
-  /** Those of the silence and of its schedule. */
-  readonly ids: readonly string[]
-}
-
-/** Computed at the first search, because most visits of the page have none. */
-const knownTexts = new WeakMap<Searched, SilenceTexts>()
-
-function textsOf(item: Searched): SilenceTexts {
-  const known = knownTexts.get(item)
-  if (known !== undefined) return known
-  const { silence } = item
-  const matchers = [item.matchers, ...item.alternatives, ...item.receivers].flat()
-  const positive = matchers.filter((matcher) => !isNegative(matcher))
-  const negative = matchers.filter(isNegative)
-  const pairs = positive.flatMap((matcher) => valuesOf(matcher).map((value) => [matcher.name, value] as const))
-  const annotations = ownAnnotations(silence)
-  const joined = (parts: readonly unknown[]): string => parts.join('\n').toLowerCase()
-  const texts: SilenceTexts = {
-    values: [...pairs, ...annotations, ['', silence.createdBy]].map(([name = '', value = '']) => [
-      name,
-      value.toLowerCase(),
-    ]),
-    text: joined([
-      ...positive,
-      ...pairs.map(([name, value]) => `${name}=${value}\n${name}="${value}"`),
-      ...negative.map(({ name }) => name),
-      silence.createdBy,
-      silence.comment,
-      ...annotations.flat(),
-    ]),
-    negatives: joined(negative.flatMap((each) => [each, each.name + each.type + each.value])),
-    ids: [silence.id, scheduleIdOf(silence) ?? ''].map((id) => id.toLowerCase()),
-  }
-  knownTexts.set(item, texts)
-  return texts
-}
-
-function valuesOf(matcher: Matcher): readonly string[] {
-  const hosts = readHostList(matcher)?.map(({ name, domain }) => name + domain)
-  return hosts ?? spelledOut(matcher)
-}
-
-/** A pattern with more combinations of its alternatives is not spelled out further. */
-const maxSpellings = 100
-
-/** Returns each alternative of a pattern such as `db-(2|4)\.example\.org`, without its escapes. */
-function spelledOut({ type, value }: Matcher): readonly string[] {
-  const texts = [value]
-  for (const text of type.endsWith('~') ? texts : []) {
-    const [, before = '', list = text, after = ''] = /^([^(]*)\((?:\?:)?([^()]*)\)(.*)$/s.exec(text) ?? []
-    if (texts.length < maxSpellings && text !== list.split('|')[0])
-      texts.push(...list.split('|').map((each) => before + each + after))
-  }
-  return texts.map((text) => text.replaceAll('\\', ''))
 }

@@ -10,7 +10,7 @@ import type { Plugin } from 'vite'
 export function translationPlugins(): Plugin[] {
   const runtime = fileURLToPath(new URL('../src/ui/i18n/runtime.tsx', import.meta.url))
   return [
-    ...lingui({ macroTransform: true, failOnCompileError: true }),
+    ...lingui({ macroTransform: { macro: { descriptorFields: 'message' } }, failOnCompileError: true }),
     { name: 'translation-runtime', config: () => ({ resolve: { alias: { '#i18n': runtime } } }) },
     requireTranslations(),
   ]

@@ -2,8 +2,9 @@
 // come from alerts, so this module makes sure that `<0/>` is shown as it is.
 
 import { type MessageDescriptor, setupI18n } from '@lingui/core'
+import { compileMessage } from '@lingui/message-utils/compileMessage'
 import { TransNoContext, type TransProps } from '@lingui/react/server'
-import { messages as english } from './catalogues/en.po'
+import { cached } from '../cached.ts'
 import { formatNumber } from './formats.ts'
 import { language } from './language.ts'
 
@@ -12,7 +13,9 @@ type Values = Readonly<Record<string, unknown>>
 // Only its readers load a translation. If it does not arrive, an English page is better than none.
 const translation = language === 'zh-CN' ? await import('./catalogues/zh-CN.po').catch(() => undefined) : undefined
 
-const lingui = setupI18n({ locale: language, messages: { [language]: translation?.messages ?? english } })
+const lingui = setupI18n({ locale: language, messages: { [language]: translation?.messages ?? {} } })
+// English has no catalogue here: each message comes with the code that shows it, so a page loads only its own.
+lingui.setMessagesCompiler(cached(compileMessage))
 
 /** The target of the macros `t` and `plural`. */
 export const i18n = {

@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest'
 import { firstLoadSize } from '../../support/first-load.ts'
 
-test('a browser loads at most 265 kB before it shows the alerts', () => {
+test('a browser loads at most 250 kB before it shows the alerts', () => {
   const size = firstLoadSize()
   // Less would mean that the function has not found the code.
   expect(size).toBeGreaterThan(50_000)
-  expect(size).toBeLessThan(265_000)
+  expect(size).toBeLessThan(250_000)
 })

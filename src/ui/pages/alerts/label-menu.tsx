@@ -2,7 +2,8 @@
 
 import { t } from '@lingui/core/macro'
 import { type ReactNode, useState } from 'react'
-import { MenuItem, MenuSection, Submenu } from '../../components/menu/menu.tsx'
+import { MenuItem, MenuSection } from '../../components/menu/menu.tsx'
+import { Submenu } from '../../components/menu/submenu.tsx'
 
 interface LabelMenuProps {
   readonly label: string

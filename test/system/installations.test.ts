@@ -4,6 +4,7 @@
 import { chmodSync, copyFileSync, existsSync, globSync, mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { nodeFromNpm } from '../../scripts/release/node-build.ts'
 import { hasNamespaces } from '../support/cluster/namespaces.ts'
 import { nodeExecutable } from '../support/processes/alert-router.ts'
 import { run } from '../support/processes/child-process.ts'
@@ -165,6 +166,11 @@ test('a git URL', async () => {
   expect(global).toMatchObject({ code: 1, stderr: expect.stringContaining('Run `npm pack URL`') })
   const cwd = await install('from-git', `git+file://${folder('repository')}`)
   await takesAnAlert([...ofUser, join(cwd, 'node_modules/.bin/tocsin')])
+})
+
+test('the copy of Node.js from npm has its known checksum, and runs', async () => {
+  const node = await nodeFromNpm(folder('node-from-npm'))
+  expect(await succeed([join(node.folder, 'bin/node'), '--version'])).toContain(`v${node.version}`)
 })
 
 describe('npm run release', () => {

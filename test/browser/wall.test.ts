@@ -82,6 +82,8 @@ test('warns when the connection is lost, or the data is older than a minute', as
   const { page } = opened
   await page.getByRole('listitem').first().waitFor()
   const warning = page.getByRole('alert').getByText(/These alerts are from \d\d:\d\d/)
+  // If a part of the page failed to load, the page would reload once it is online, and have no alerts.
+  await page.waitForLoadState('networkidle')
   await page.context().setOffline(true)
   await warning.waitFor()
   expect(await page.getByRole('listitem').count()).toBeGreaterThan(0)
@@ -89,6 +91,8 @@ test('warns when the connection is lost, or the data is older than a minute', as
   await warning.waitFor({ state: 'detached' })
   // The server accepts requests, but responds to none.
   await page.route('**/api/**', () => {})
+  // A response that is still on its way would make the data new again after the clock has jumped.
+  await Promise.all([page.waitForRequest('**/groups?*'), page.evaluate(() => dispatchEvent(new Event('online')))])
   await page.clock.install()
   await page.clock.fastForward(62_000)
   await warning.waitFor()

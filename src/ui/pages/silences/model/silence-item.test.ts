@@ -154,6 +154,21 @@ describe('a search for a value', () => {
     expect(findSilences(items, { ...query, search, hasPartial: true }).items).toHaveLength(ids.length + partialCount)
   })
 
+  test.each([
+    ['ann.lee', ['mail']],
+    ['ann.lee@example.org', ['mail']],
+    ['ann', ['short', 'owned']],
+    ['ann.kim', ['dotted']],
+  ])('%s is not read as a host with a domain', (search, ids) => {
+    const items = Object.entries<Partial<WireSilence>>({
+      short: { createdBy: 'Ann' },
+      mail: { createdBy: 'ann.lee@example.org' },
+      dotted: { createdBy: 'ann.kim' },
+      owned: { createdBy: 'bob', matchers: [on('owner', '=', 'ann')] },
+    }).map(([id, fields]) => toSilenceItem(silence(id, fields)))
+    expect(findSilences(items, { ...query, search }).items.map((item) => item.silence.id)).toEqual(ids)
+  })
+
   test('the host of an alert is whole even if it has no silence', () => {
     const alerts = [{ labels: { instance: 'web-3:9100' }, status: { silencedBy: [] } }] as never // no other field is read
     expect(findSilences(items, { ...query, search: 'web-3', alerts })).toMatchObject({ items: [], partialCount: 1 })

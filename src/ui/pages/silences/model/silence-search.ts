@@ -99,10 +99,10 @@ function testsFor(
   }
 }
 
-function hasWholeValue({ text, values }: SilenceTexts, term: Term): boolean {
+function hasWholeValue({ text, values, creator }: SilenceTexts, term: Term): boolean {
   return (
     text.includes(term.host?.name ?? term.lowerValue) &&
-    values.some(([name, value]) => hasName(term, name) && isWhole(term, value))
+    (creator === term.text || values.some(([name, value]) => hasName(term, name) && isWhole(term, name, value)))
   )
 }
 
@@ -126,14 +126,16 @@ function textTest({ text: wanted }: Term): Test {
 function searchAlerts(term: Term, alerts: readonly WireAlert[]) {
   const whole = new Set<string>()
   const partial = new Set<string>()
-  const kindOf = cached((value: string) => {
-    const lower = value.toLowerCase()
-    if (isWhole(term, lower)) return whole
-    return term.name === undefined && lower.includes(term.text) && partial
-  })
+  const kindIn = cached((name: string) =>
+    cached((value: string) => {
+      const lower = value.toLowerCase()
+      if (isWhole(term, name, lower)) return whole
+      return term.name === undefined && lower.includes(term.text) && partial
+    }),
+  )
   for (const { labels, status } of alerts)
     for (const name of status.silencedBy.length > 0 ? Object.keys(labels) : []) {
-      const ids = hasName(term, name) && kindOf(labels[name] ?? '')
+      const ids = hasName(term, name) && kindIn(name)(labels[name] ?? '')
       if (ids) for (const id of status.silencedBy) ids.add(id)
     }
   return { whole, partial }
@@ -145,7 +147,7 @@ const knownHosts = new WeakMap<readonly WireAlert[], ReadonlyMap<string, readonl
 function isHostOfAlert(term: Term, alerts: readonly WireAlert[]): boolean {
   const byLabel = knownHosts.get(alerts) ?? hostsByLabel(alerts)
   knownHosts.set(alerts, byLabel)
-  return [...byLabel].some(([label, hosts]) => hasName(term, label) && hosts.some((host) => isWhole(term, host)))
+  return [...byLabel].some(([label, hosts]) => hasName(term, label) && hosts.some((host) => isWhole(term, label, host)))
 }
 
 function hostsByLabel(alerts: readonly WireAlert[]): ReadonlyMap<string, readonly string[]> {
@@ -160,15 +162,17 @@ function hasName({ name }: Term, label: string): boolean {
 }
 
 /**
- * Whether the term is the value, or the host in it. A domain or a port counts only if both have one.
+ * Whether the term is a label's value, or the host in it. A domain or a port counts only if both have one. But only the
+ * value of a host's label may lack the term's domain, because `ann.lee` does not mean `owner=ann`.
  * @param value in lower case
  */
-function isWhole({ lowerValue, host }: Term, value: string): boolean {
+function isWhole({ lowerValue, host }: Term, label: string, value: string): boolean {
   if (value === lowerValue) return true
   if (host === undefined || !value.includes(host.name)) return false
   // The host may be in a URL, or be followed by a pattern for its domain or port.
   const address = value.replace(/^\^|^\w+:\/\/(?:[^@/]*@)?/, '').replace(/(?:[/$(]|:\D|\.\.[*+]|\[[.:]+\]).*/s, '')
   const other = parseHostAddress(address)
+  if (host.domain !== '' && other?.domain === '' && !hostLabels.includes(label)) return false
   const fits = (part: 'domain' | 'port'): boolean => !host[part] || !other?.[part] || host[part] === other[part]
   return other?.name === host.name && fits('domain') && fits('port')
 }
@@ -188,5 +192,5 @@ function covers(set: readonly Matcher[], { name, value }: Term): boolean {
 
 function excludes(matcher: Matcher, value: string): boolean {
   const term = parseTerm(value)
-  return !matcher.matches(value) || spelledOut(matcher).some((each) => isWhole(term, each.toLowerCase()))
+  return !matcher.matches(value) || spelledOut(matcher).some((each) => isWhole(term, matcher.name, each.toLowerCase()))
 }

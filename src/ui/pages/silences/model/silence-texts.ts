@@ -6,11 +6,12 @@ import { readHostList } from '../../../../model/matchers/host-list.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import { ownAnnotations, scheduleIdOf } from '../../../silences/wire-silence.ts'
 
-/** All texts are in lower case. */
+/** All texts but the names in `values` are in lower case. */
 export interface SilenceTexts {
-  /** The values of positive matchers and of annotations with their names, and the creator. */
+  /** The values of positive matchers and of annotations with their names. */
   readonly values: readonly (readonly [name: string, value: string])[]
-  /** All names and values and the comment, each on its own line, but not the values of negative matchers. */
+  readonly creator: string
+  /** A line for the creator, the comment, and each name and value. A negative matcher adds only its name. */
   readonly text: string
   /** The negative matchers, with and without quotes. */
   readonly negatives: string
@@ -20,7 +21,7 @@ export interface SilenceTexts {
 
 /** @param matchers all that the silence has, also for receivers */
 export function silenceTexts(silence: WireSilence, matchers: readonly Matcher[]): SilenceTexts {
-  const values: [name: string, value: string][] = [['', silence.createdBy.toLowerCase()]]
+  const values: [name: string, value: string][] = []
   const lines = [silence.createdBy, silence.comment]
   const add = (name: string, value: string): void => {
     values.push([name, value.toLowerCase()])
@@ -40,6 +41,7 @@ export function silenceTexts(silence: WireSilence, matchers: readonly Matcher[])
   }
   return {
     values,
+    creator: silence.createdBy.toLowerCase(),
     text: lines.join('\n').toLowerCase(),
     negatives: negatives.toLowerCase(),
     ids: [silence.id.toLowerCase(), scheduleIdOf(silence)?.toLowerCase() ?? ''],

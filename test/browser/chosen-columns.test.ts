@@ -58,3 +58,18 @@ test('the menu finds a label among hundreds, and an endless value keeps its end'
   expect(decodeURIComponent(page.url())).toContain('columns=uid,label_299')
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(1280)
 })
+
+test('the left arrow leaves a submenu with a search field, unless it can move the cursor', async () => {
+  await using opened = await fixture.open('/alerts')
+  const { page } = opened
+  await chooseInView(page, 'Columns', 'uid')
+  const field = page.getByLabel('Find a label')
+  await field.fill('ud')
+  await field.press('ArrowLeft')
+  await field.press('i')
+  expect(await field.inputValue()).toBe('uid')
+  await field.fill('')
+  await field.press('ArrowLeft')
+  await field.waitFor({ state: 'detached' })
+  await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toMatch(/^Columns/)
+})

@@ -1,7 +1,15 @@
 // Menus that open from an item of another menu. The first screen has none, so it need not load their search field.
 
-import { type PropsWithChildren, type ReactNode, useEffect } from 'react'
-import { MenuItem as AriaMenuItem, Autocomplete, Input, Menu, SearchField, SubmenuTrigger } from 'react-aria-components'
+import { type KeyboardEvent, type PropsWithChildren, type ReactNode, use, useEffect } from 'react'
+import {
+  MenuItem as AriaMenuItem,
+  Autocomplete,
+  Input,
+  Menu,
+  OverlayTriggerStateContext,
+  SearchField,
+  SubmenuTrigger,
+} from 'react-aria-components'
 import { useMediaQuery } from '../../use-media-query.ts'
 import { Popover } from '../popover/popover.tsx'
 import classes from './menu.module.css'
@@ -42,10 +50,15 @@ function Searchable({ label, text, onChange, children }: NonNullable<SubmenuProp
   // The keyboard of a phone would cover the items.
   const isTouch = useMediaQuery('(pointer: coarse)')
   useEffect(() => () => onChange(''), [onChange])
+  const submenu = use(OverlayTriggerStateContext)
+  // The left arrow closes any other submenu. In an empty field, it has no cursor to move.
+  const closeOnLeftArrow = ({ key }: KeyboardEvent): void => {
+    if (key === 'ArrowLeft' && text === '') submenu?.close()
+  }
   return (
     <Autocomplete inputValue={text} onInputChange={onChange}>
       <SearchField autoFocus={!isTouch} aria-label={label} className={classes.search ?? ''}>
-        <Input placeholder={label} />
+        <Input placeholder={label} onKeyDown={closeOnLeftArrow} />
       </SearchField>
       {children}
     </Autocomplete>

@@ -1,3 +1,4 @@
+import { Readable } from 'node:stream'
 import { describe, expect, test } from 'vitest'
 import { apiFixture, fixtureConfig } from '../../test/support/api-fixture.ts'
 import { ManualClock, settle } from '../../test/support/manual-clock.ts'
@@ -190,6 +191,15 @@ describe('management', () => {
       ])
     },
   )
+
+  test('the error in place of a compressed stream does not claim to be compressed', async () => {
+    const { server } = apiFixture()
+    const stream = new Readable({ read: () => stream.destroy(new Error('unreadable')) })
+    server.get('/stream', (_, reply) => reply.header('content-encoding', 'gzip').send(stream))
+    const { statusCode, headers } = await server.inject('/stream')
+    expect([statusCode, headers['content-encoding']]).toEqual([500, undefined])
+    expect(takeReportedBugs()).toMatchObject([{ where: 'GET /stream' }])
+  })
 
   test('a bug while alerts are stored is reported, and does not look like a failing disk', async () => {
     const { server } = apiFixture({ deps: { computeSlowMatches: () => JSON.parse('secret') } })

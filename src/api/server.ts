@@ -137,5 +137,6 @@ function sendError(error: FastifyError, request: FastifyRequest, reply: FastifyR
   reply.responder = 'handler'
   const status = error.statusCode ?? 500
   const message = status < 500 || error instanceof PublicError ? error.message : 'internal server error'
-  writeApiResponse(reply, problemResponse(status, message))
+  // A compressed stream may have failed before its first byte, and the error's own body is not compressed.
+  writeApiResponse(reply.removeHeader('content-encoding'), problemResponse(status, message))
 }

@@ -16,6 +16,7 @@ import { ExtendMenu } from './list/extend-menu.tsx'
 import { SilenceList } from './list/silence-list.tsx'
 import type { SilenceItem } from './model/silence-item.ts'
 import { findSilences } from './model/silence-item.ts'
+import { collectHosts } from './model/silence-search.ts'
 import { readSilencesView, type SilencesView, writeSilencesView } from './model/silences-view.ts'
 import { useSilenceActions } from './model/use-silence-actions.ts'
 import { useSilenceItems, useStateTime } from './model/use-silence-items.ts'
@@ -81,6 +82,7 @@ export function SilencesPage() {
         counts={items && found.counts}
         creators={found.creators}
         onChange={change}
+        onSearchFocus={() => collectHosts(alerts ?? [])}
         searchRef={searchField}
       />
       {items === undefined && (

@@ -28,6 +28,7 @@ interface SilencesToolbarProps {
   readonly counts: Readonly<Record<ListedState, number>> | undefined
   readonly creators: readonly CreatorCount[]
   readonly onChange: (change: Partial<SilencesView>) => void
+  readonly onSearchFocus: () => void
   readonly searchRef: Ref<HTMLInputElement>
 }
 
@@ -38,7 +39,7 @@ const orderText: Readonly<Record<SilenceOrder, string>> = {
   creator: t`Creator`,
 }
 
-export function SilencesToolbar({ view, counts, creators, onChange, searchRef }: SilencesToolbarProps) {
+export function SilencesToolbar({ view, counts, creators, onChange, onSearchFocus, searchRef }: SilencesToolbarProps) {
   const [search, setSearch] = useSearchField({
     shown: view.search,
     readSearch,
@@ -60,6 +61,7 @@ export function SilencesToolbar({ view, counts, creators, onChange, searchRef }:
       />
       <input
         ref={searchRef}
+        onFocus={onSearchFocus}
         type="search"
         className={classes.search}
         aria-label={t`Search silences`}

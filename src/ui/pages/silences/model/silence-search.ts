@@ -99,6 +99,7 @@ function testsFor(
   }
 }
 
+/** Looks at `text` first, which is quick and rules out most silences. */
 function hasWholeValue({ text, values, creator }: SilenceTexts, term: Term): boolean {
   return (
     text.includes(term.host?.name ?? term.lowerValue) &&
@@ -109,7 +110,7 @@ function hasWholeValue({ text, values, creator }: SilenceTexts, term: Term): boo
 /** Returns a test for whether a text of a silence contains the term, or an id begins with it. */
 function textTest({ text: wanted }: Term): Test {
   const isNegation = /![=~]/.test(wanted)
-  // Writing out all matchers is slow. Only a term such as `job="no` needs it, and only for a silence with its words.
+  // `job="no` is in no single name or value. `typedForms` finds it but is slow, so `job` and `no` must occur first.
   const words = wanted.split(/[=~"\\]/)
   return ({ texts: { text, negatives, ids }, matchers, alternatives, receivers }) =>
     text.includes(wanted) ||
@@ -141,19 +142,25 @@ function searchAlerts(term: Term, alerts: readonly WireAlert[]) {
   return { whole, partial }
 }
 
-/** So that only the first key of a search reads all alerts of a response. */
-const knownHosts = new WeakMap<readonly WireAlert[], ReadonlyMap<string, readonly string[]>>()
-
 function isHostOfAlert(term: Term, alerts: readonly WireAlert[]): boolean {
-  const byLabel = knownHosts.get(alerts) ?? hostsByLabel(alerts)
-  knownHosts.set(alerts, byLabel)
-  return [...byLabel].some(([label, hosts]) => hasName(term, label) && hosts.some((host) => isWhole(term, label, host)))
+  return [...collectHosts(alerts)].some(
+    ([label, hosts]) => hasName(term, label) && hosts.some((host) => isWhole(term, label, host)),
+  )
 }
 
-function hostsByLabel(alerts: readonly WireAlert[]): ReadonlyMap<string, readonly string[]> {
+const hostsOfResponses = new WeakMap<readonly WireAlert[], ReadonlyMap<string, readonly string[]>>()
+
+/**
+ * Returns the values of each label that names a host, in lower case. The result is cached, so a call before the user
+ * types makes the first search faster.
+ */
+export function collectHosts(alerts: readonly WireAlert[]): ReadonlyMap<string, readonly string[]> {
+  const known = hostsOfResponses.get(alerts)
+  if (known !== undefined) return known
   const byLabel = new Map(hostLabels.map((label) => [label, [] as string[]]))
   for (const { labels } of alerts)
     for (const label in labels) byLabel.get(label)?.push((labels[label] ?? '').toLowerCase())
+  hostsOfResponses.set(alerts, byLabel)
   return byLabel
 }
 

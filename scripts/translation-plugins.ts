@@ -10,6 +10,7 @@ import type { Plugin } from 'vite'
 export function translationPlugins(): Plugin[] {
   const runtime = fileURLToPath(new URL('../src/ui/i18n/runtime.tsx', import.meta.url))
   return [
+    // `descriptorFields` keeps each English text in the code, because the page loads no English catalogue.
     ...lingui({ macroTransform: { macro: { descriptorFields: 'message' } }, failOnCompileError: true }),
     { name: 'translation-runtime', config: () => ({ resolve: { alias: { '#i18n': runtime } } }) },
     requireTranslations(),

@@ -1,9 +1,8 @@
 // What Tocsin says about the future comes true, in random situations. To play others:
-//   FIRST_SEED=1000 SEEDS=2000 npm test -- true-forecasts
+//   FIRST_SEED=1000 SEEDS=2000 npm test -- true-forecasts --testTimeout=0
 // @module-tag bulk
 
 import { expect, test } from 'vitest'
-import { minute, second } from '../../../src/model/time/instant.ts'
 import { checkForecasts } from '../../support/forecasts/check-forecasts.ts'
 
 // The usual seeds include planned silences, `renotify`, steps to rotas, refusals, and digests that drop an alert.
@@ -13,7 +12,7 @@ const seeds = Number(process.env.SEEDS ?? 30)
 /** How many statements with a time each source must make in 100 seeds, so that saying nothing cannot pass. */
 const leastTimed = { explain: 150, 'explain --at': 280, 'list of steps': 100, countdown: 100, badge: 15, link: 15 }
 
-test('statements about the future come true', { timeout: minute + seeds * second }, async () => {
+test('statements about the future come true', async () => {
   const results = []
   for (let seed = first; seed < first + seeds; seed++) results.push(await checkForecasts(seed))
   const statements = results.flatMap((each) => each.statements)

@@ -126,12 +126,8 @@ async function play(seed: number): Promise<number> {
   return effects
 }
 
-test.each([0, 1, 2, 3])(
-  'a silencer never changes who gets an alert outside its bounds: batch %i',
-  async (batch) => {
-    let effects = 0
-    for (let seed = 15 * batch; seed < 15 * (batch + 1); seed++) effects += await play(seed)
-    expect(effects).toBeGreaterThan(10)
-  },
-  120_000,
-)
+test.each([0, 1, 2, 3])('a silencer never changes who gets an alert outside its bounds: batch %i', async (batch) => {
+  let effects = 0
+  for (let seed = 15 * batch; seed < 15 * (batch + 1); seed++) effects += await play(seed)
+  expect(effects).toBeGreaterThan(10)
+})

@@ -79,7 +79,7 @@ test.each([
   await server.configure({ tocsin })
   await server.clock.advance(2 * minute)
   // The silences are written to a real disk.
-  await expect.poll(async () => (await read()).next[1].state, { timeout: 20_000 }).toBe('pending')
+  await expect.poll(async () => (await read()).next[1].state).toBe('pending')
 })
 
 test('a start within a window creates no silence if the policy now refuses a later series', async () => {

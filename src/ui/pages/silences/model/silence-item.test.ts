@@ -169,6 +169,11 @@ describe('a search for a value', () => {
     expect(findSilences(items, { ...query, search }).items.map((item) => item.silence.id)).toEqual(ids)
   })
 
+  test('a pasted word of any length finds nothing', () => {
+    const alerts = [{ labels: { instance: 'web-3:9100' }, status: { silencedBy: [] } }] as never // no other field is read
+    expect(findSilences(items, { ...query, search: 'x'.repeat(100_000), alerts }).items).toEqual([])
+  })
+
   test('the host of an alert is whole even if it has no silence', () => {
     const alerts = [{ labels: { instance: 'web-3:9100' }, status: { silencedBy: [] } }] as never // no other field is read
     expect(findSilences(items, { ...query, search: 'web-3', alerts })).toMatchObject({ items: [], partialCount: 1 })

@@ -7,6 +7,7 @@ import type { Instant } from '../../../../model/time/instant.ts'
 import { cached } from '../../../cached.ts'
 import { type Labels, matchesAll } from '../../../filter/labels.ts'
 import { fromWireMatcher } from '../../../silences/wire-silence.ts'
+import { alertsBySilence } from './alert-index.ts'
 import { searchSilences } from './silence-search.ts'
 import { type SilenceTexts, silenceTexts } from './silence-texts.ts'
 import type { ListedState, SilenceOrder, SilenceState } from './silences-view.ts'
@@ -44,24 +45,6 @@ export function toSilenceItem(silence: WireSilence): SilenceItem {
 export function stateAt({ startsAt, endsAt }: Pick<SilenceItem, 'startsAt' | 'endsAt'>, now: Instant): SilenceState {
   if (now >= endsAt) return 'expired'
   return now < startsAt ? 'pending' : 'active'
-}
-
-const indexes = new WeakMap<readonly WireAlert[], ReadonlyMap<string, readonly WireAlert[]>>()
-
-/** Reads each response once, however many lines ask. */
-function alertsBySilence(all: readonly WireAlert[]): ReadonlyMap<string, readonly WireAlert[]> {
-  const known = indexes.get(all)
-  if (known !== undefined) return known
-  const index = new Map<string, WireAlert[]>()
-  for (const alert of all) {
-    for (const id of alert.status.silencedBy) {
-      const own = index.get(id) ?? []
-      own.push(alert)
-      index.set(id, own)
-    }
-  }
-  indexes.set(all, index)
-  return index
 }
 
 /**

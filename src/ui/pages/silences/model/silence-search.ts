@@ -4,8 +4,8 @@
 import type { WireAlert, WireSilence } from '../../../../api/v2/schema.ts'
 import { type HostAddress, parseHostAddress } from '../../../../model/labels/host-address.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
-import { cached } from '../../../cached.ts'
 import { hostLabels } from '../../../silences/host-words.ts'
+import { collectHosts, silencedAlerts } from './alert-index.ts'
 import { isNegative, type SilenceTexts, spelledOut, typedForms } from './silence-texts.ts'
 
 /** A silence with its parsed matchers. */
@@ -34,11 +34,10 @@ export function searchSilences<Item extends Searched>(
     .map(parseTerm)
     .filter(({ text }) => text !== '')
     .map((term) => testsFor(term, all, alerts))
-  const { meant = [], partial = [] } = Object.groupBy(all, (item) => {
-    const others = tests.filter(({ means }) => !means(item))
-    if (others.length === 0) return 'meant'
-    return others.every(({ contains }) => contains(item)) ? 'partial' : 'neither'
-  })
+  const found = tests.reduce((rest, { finds }) => rest.filter(finds), all)
+  const { meant = [], partial = [] } = Object.groupBy(found, (item) =>
+    tests.every(({ means }) => means(item)) ? 'meant' : 'partial',
+  )
   return { meant, partial }
 }
 
@@ -82,21 +81,17 @@ function testsFor(
   term: Term,
   all: readonly Searched[],
   alerts: readonly WireAlert[],
-): { readonly means: Test; readonly contains: Test } {
+): { readonly means: Test; readonly finds: Test } {
   const inAlerts = searchAlerts(term, alerts)
   const named = new Set(all.filter((item) => inAlerts.whole.has(item.silence.id) || hasWholeValue(item.texts, term)))
   const hasText = textTest(term)
   const contains: Test = (item) => inAlerts.partial.has(item.silence.id) || hasText(item)
   // A pattern does not make a term whole, because `db-.*` also matches the `db-` of someone who is still typing.
   const isNarrowed = named.size > 0 || isHostOfAlert(term, alerts)
-  return {
-    contains,
-    means: (item) =>
-      named.has(item) ||
-      (!isNarrowed && contains(item)) ||
-      covers(item.matchers, term) ||
-      item.alternatives.some((set) => covers(set, term)),
-  }
+  const isNamedOrCovered: Test = (item) =>
+    named.has(item) || covers(item.matchers, term) || item.alternatives.some((set) => covers(set, term))
+  const finds: Test = (item) => contains(item) || isNamedOrCovered(item)
+  return { finds, means: isNarrowed ? isNamedOrCovered : finds }
 }
 
 /** Looks at `text` first, which is quick and rules out most silences. */
@@ -127,17 +122,12 @@ function textTest({ text: wanted }: Term): Test {
 function searchAlerts(term: Term, alerts: readonly WireAlert[]) {
   const whole = new Set<string>()
   const partial = new Set<string>()
-  const kindIn = cached((name: string) =>
-    cached((value: string) => {
-      const lower = value.toLowerCase()
-      if (isWhole(term, name, lower)) return whole
-      return term.name === undefined && lower.includes(term.text) && partial
-    }),
-  )
-  for (const { labels, status } of alerts)
-    for (const name of status.silencedBy.length > 0 ? Object.keys(labels) : []) {
-      const ids = hasName(term, name) && kindIn(name)(labels[name] ?? '')
-      if (ids) for (const id of status.silencedBy) ids.add(id)
+  for (const { labels, status } of silencedAlerts(alerts))
+    for (const name in labels) {
+      if (!hasName(term, name)) continue
+      const value = (labels[name] ?? '').toLowerCase()
+      if (isWhole(term, name, value)) for (const id of status.silencedBy) whole.add(id)
+      else if (term.name === undefined && value.includes(term.text)) for (const id of status.silencedBy) partial.add(id)
     }
   return { whole, partial }
 }
@@ -148,24 +138,8 @@ function isHostOfAlert(term: Term, alerts: readonly WireAlert[]): boolean {
   )
 }
 
-const hostsOfResponses = new WeakMap<readonly WireAlert[], ReadonlyMap<string, readonly string[]>>()
-
-/**
- * Returns the values of each label that names a host, in lower case. The result is cached, so a call before the user
- * types makes the first search faster.
- */
-export function collectHosts(alerts: readonly WireAlert[]): ReadonlyMap<string, readonly string[]> {
-  const known = hostsOfResponses.get(alerts)
-  if (known !== undefined) return known
-  const byLabel = new Map(hostLabels.map((label) => [label, [] as string[]]))
-  for (const { labels } of alerts)
-    for (const label in labels) byLabel.get(label)?.push((labels[label] ?? '').toLowerCase())
-  hostsOfResponses.set(alerts, byLabel)
-  return byLabel
-}
-
 function hasName({ name }: Term, label: string): boolean {
-  return name === undefined || name.toLowerCase() === label.toLowerCase()
+  return name === undefined || (name.length === label.length && name.toLowerCase() === label.toLowerCase())
 }
 
 /**
@@ -175,13 +149,21 @@ function hasName({ name }: Term, label: string): boolean {
  */
 function isWhole({ lowerValue, host }: Term, label: string, value: string): boolean {
   if (value === lowerValue) return true
-  if (host === undefined || !value.includes(host.name)) return false
+  // Parsing is slow, and these tests rule out most values. The quickest comes first.
+  if (host === undefined || !value.includes(host.name) || !hasWordEndingWith(value, host.name)) return false
   // The host may be in a URL, or be followed by a pattern for its domain or port.
   const address = value.replace(/^\^|^\w+:\/\/(?:[^@/]*@)?/, '').replace(/(?:[/$(]|:\D|\.\.[*+]|\[[.:]+\]).*/s, '')
   const other = parseHostAddress(address)
   if (host.domain !== '' && other?.domain === '' && !hostLabels.includes(label)) return false
   const fits = (part: 'domain' | 'port'): boolean => !host[part] || !other?.[part] || host[part] === other[part]
   return other?.name === host.name && fits('domain') && fits('port')
+}
+
+/** For example, `db-4:9100` has a word that ends with `db-4`, and `db-40` has none. */
+function hasWordEndingWith(value: string, end: string): boolean {
+  for (let at = value.indexOf(end); at >= 0; at = value.indexOf(end, at + 1))
+    if (!/[\w-]/.test(value.charAt(at + end.length))) return true
+  return false
 }
 
 /** Whether a pattern in a set of matchers matches the term, and no other matcher excludes it. */

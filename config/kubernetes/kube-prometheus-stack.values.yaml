@@ -13,7 +13,7 @@ alertmanager:
     image:
       registry: registry.example.org
       repository: tocsin
-      tag: 0.17.0
+      tag: 0.18.0
     # The compatible version of Alertmanager. Without it, the chart passes on the tag. The Operator takes that for a very old
     # Alertmanager, drops or rejects newer settings, and omits TLS.
     version: v0.35.1

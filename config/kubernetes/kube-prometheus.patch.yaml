@@ -11,7 +11,7 @@ metadata:
   name: main
   namespace: monitoring
 spec:
-  image: registry.example.org/tocsin:0.17.0
+  image: registry.example.org/tocsin:0.18.0
   # The compatible version of Alertmanager, by which the Operator chooses flags and validates configurations.
   version: v0.35.1
   # A namespace with the Pod Security level `restricted` refuses a pod without it.

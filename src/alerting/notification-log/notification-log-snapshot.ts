@@ -30,6 +30,8 @@ const prefix = 'xxh64:'
  */
 const senderField = 1000
 
+const isAscii = /^[^\x80-\uffff]*$/
+
 export interface LogSnapshot {
   readonly entries: readonly LogEntry[]
   /** The number of damaged places in the file. */
@@ -55,12 +57,12 @@ export function importedIdentity(labels: LabelSet): string {
 }
 
 /** Returns Alertmanager's hash of an alert with these labels. It is not the fingerprint. */
-export function alertHash(labels: LabelSet): bigint {
-  const parts: Buffer[] = []
-  for (const [name, value] of labels) {
-    for (const text of [name, value]) parts.push(Buffer.from(text), Buffer.of(0xff))
-  }
-  return xxhash64(Buffer.concat(parts))
+export function alertHash({ names, values }: LabelSet): bigint {
+  // Each name and each value ends with the byte 0xff, so the UTF-8 bytes are put together as Latin-1.
+  const bytesOf = (text = ''): string => (isAscii.test(text) ? text : Buffer.from(text).toString('latin1'))
+  let bytes = ''
+  for (let i = 0; i < names.length; i++) bytes += `${bytesOf(names[i])}\xff${bytesOf(values[i])}\xff`
+  return xxhash64(Buffer.from(bytes, 'latin1'))
 }
 
 /**

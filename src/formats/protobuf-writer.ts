@@ -18,12 +18,17 @@ export function doubleField(field: number, value: number): Buffer {
 /** Encodes a field with a text, with bytes, or with an embedded message. An empty text is left out, as in Go. */
 export function bytesField(field: number, value: string | Uint8Array): Buffer {
   const bytes = typeof value === 'string' ? Buffer.from(value) : value
-  return bytes.length === 0 ? Buffer.alloc(0) : Buffer.concat([varint(field * 8 + 2), delimited(bytes)])
+  return bytes.length === 0 ? Buffer.alloc(0) : messageField(field, [bytes])
 }
 
 /** Encodes a field with an embedded message that consists of `fields`, which may be none. */
-export function messageField(field: number, fields: readonly Buffer[]): Buffer {
-  return Buffer.concat([varint(field * 8 + 2), delimited(Buffer.concat(fields))])
+export function messageField(field: number, fields: readonly Uint8Array[]): Buffer {
+  return Buffer.concat(messageChunks(field, fields))
+}
+
+/** Like `messageField`, but does not copy the fields, which may be large. */
+export function messageChunks(field: number, fields: readonly Uint8Array[]): Uint8Array[] {
+  return [varint(field * 8 + 2), varint(fields.reduce((sum, { length }) => sum + length, 0)), ...fields]
 }
 
 /** Encodes a repeated field of unsigned 64-bit numbers in packed encoding. */

@@ -21,6 +21,9 @@ const maxOffered = 2000
 /** In bytes. When a message with rows has reached this size, the remaining rows follow in another message. */
 const maxRowsSize = 1 << 20
 
+/** In bytes. While more rows wait to be merged, no further message is read from their sender. */
+const maxBacklog = 2 * maxRowsSize
+
 export interface RowOffersOptions {
   /** The name of this member. */
   readonly self: string
@@ -48,6 +51,8 @@ export class RowOffers {
   readonly #answering = new Map<string, Promise<void>>()
   /** Resolves when all received rows are merged. */
   #merging: Promise<void> = Promise.resolve()
+  /** The size of the rows that are not merged yet. */
+  #backlog = 0
 
   constructor(options: RowOffersOptions) {
     this.#options = options
@@ -95,12 +100,20 @@ export class RowOffers {
       if (keys.length > 0 || isLast) void send(from, requestPart, encode({ from: self, keys, isLast }))
     }
     if (part === requestPart) this.#answer(decodeRequest(data))
-    if (part === rowsPart) this.#merging = this.#merging.then(() => this.#merge(data))
+    if (part === rowsPart) {
+      this.#backlog += data.length
+      this.#merging = this.#merging.then(() => this.#merge(data))
+    }
     if (part !== catchUpPart && part !== completePart) return
     const from = Buffer.from(data).toString()
     if (!this.#options.others().includes(from)) return
     if (part === catchUpPart) this.offerAll(from)
     else void this.#merging.then(() => this.#completed(from))
+  }
+
+  /** Returns a promise if rows arrive faster than they are merged. It resolves when more may be read. */
+  drained(): Promise<void> | undefined {
+    return this.#backlog > maxBacklog ? this.#merging : undefined
   }
 
   close(): void {
@@ -173,6 +186,7 @@ export class RowOffers {
     } catch (error) {
       bus.emit({ type: 'gossip invalid', error: errorMessage(error) })
     }
+    this.#backlog -= data.length
   }
 }
 

@@ -3,7 +3,7 @@
 // whole state.
 
 import { ProtobufMessage } from '../../formats/delimited-protobuf.ts'
-import { bytesField, messageField } from '../../formats/protobuf-writer.ts'
+import { bytesField, messageChunks } from '../../formats/protobuf-writer.ts'
 import { errorMessage } from '../../model/error-message.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { Duration } from '../../model/time/instant.ts'
@@ -21,6 +21,12 @@ const partNames = { silences: 'sil', 'notification log': 'nfl' } as const
  * than the notification.
  */
 export const batchInterval: Duration = 20
+
+/**
+ * Encoded rows are copied into memory of their own in such chunks. A small buffer keeps its whole pool alive, with the
+ * garbage of the encoding, which is several times the size of the rows.
+ */
+const rowsPerChunk = 100
 
 export type GossipedTable = SharedTable & { readonly kind: keyof typeof partNames }
 
@@ -44,8 +50,8 @@ export interface SharedStateOptions {
   readonly onChanged: (kind: SharedTable['kind'], keys: readonly string[]) => void
   /** Called when rows of another member were taken over, with their keys. */
   readonly onMerged: (kind: SharedTable['kind'], keys: readonly string[]) => void
-  /** Called for each message whose name is not that of a table. May throw an Error if the data is invalid. */
-  readonly onOtherPart: (name: string, data: Uint8Array) => void
+  /** Called for each message whose name is not that of a table. See `TocsinChannel.receive`. */
+  readonly onOtherPart: (name: string, data: Uint8Array) => Promise<void> | undefined
 }
 
 export class SharedState implements Application {
@@ -79,11 +85,9 @@ export class SharedState implements Application {
   }
 
   async encodeState(): Promise<Buffer> {
-    const parts: Buffer[] = []
-    for (const table of this.#options.tables) {
-      parts.push(messageField(1, [await this.#encode(table, table.keys())]))
-    }
-    const state = Buffer.concat(parts)
+    const parts: Uint8Array[][] = []
+    for (const table of this.#options.tables) parts.push(messageChunks(1, await this.#encode(table, table.keys())))
+    const state = Buffer.concat(parts.flat())
     this.#exchanged('sent', 'full_state', state)
     return state
   }
@@ -122,7 +126,7 @@ export class SharedState implements Application {
           if (changes.size === 0) continue
           const keys = [...changes]
           changes.clear()
-          await this.#send(await this.#encode(table, keys), true)
+          await this.#send(Buffer.concat(await this.#encode(table, keys)), true)
           this.#options.bus.emit({ type: 'rows shared', kind: table.kind, direction: 'sent', count: keys.length })
           hasSent = true
         }
@@ -138,16 +142,20 @@ export class SharedState implements Application {
     return this.#options.send(message, isOwn)
   }
 
-  async #encode(table: GossipedTable, keys: Iterable<string>): Promise<Buffer> {
+  /** Returns `partOf` the rows, in chunks. */
+  async #encode(table: GossipedTable, keys: Iterable<string>): Promise<Uint8Array[]> {
     const budget = this.#options.scheduler.startJob()
+    const chunks: Uint8Array[] = []
     const rows: Uint8Array[] = []
     // The loop reads a copy of the list, because rows may be added or deleted while the job pauses.
     for (const key of [...keys]) {
       const row = table.find(key)
       if (row !== undefined) rows.push(row.bytes)
+      if (rows.length === rowsPerChunk) chunks.push(new Uint8Array(Buffer.concat(rows.splice(0))))
       if (budget.countItem()) await budget.yield()
     }
-    return partOf(partNames[table.kind], Buffer.concat(rows))
+    chunks.push(...rows)
+    return [bytesField(1, partNames[table.kind]), ...(chunks.length > 0 ? messageChunks(2, chunks) : [])]
   }
 
   /** Takes over the rows that are newer than the known ones. Resolves with the number of those taken over. */
@@ -156,7 +164,8 @@ export class SharedState implements Application {
     const data = part.bytes(2)
     const table = this.#options.tables.find(({ kind }) => partNames[kind] === name)
     if (table === undefined) {
-      this.#options.onOtherPart(name, data)
+      const drained = this.#options.onOtherPart(name, data)
+      if (drained !== undefined) await drained
       return 0
     }
     const merged = await table.merge(data)

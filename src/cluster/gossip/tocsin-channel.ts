@@ -136,8 +136,11 @@ export class TocsinChannel {
     if (!this.#isReporting) void this.#sendBatches()
   }
 
-  /** Handles a message by its name. Throws an Error if it is invalid. */
-  receive(part: string, data: Uint8Array): void {
+  /**
+   * Handles a message by its name. Returns a promise if the next one must not be read before it resolves. Throws an
+   * Error if the message is invalid.
+   */
+  receive(part: string, data: Uint8Array): Promise<void> | undefined {
     if (part === reportsPart) this.#options.onReports(decodeReports(data))
     if (part === greetingPart) {
       const { name, now, ...about } = decodeGreeting(data)
@@ -150,6 +153,7 @@ export class TocsinChannel {
       const prefix = prefixOf(offers)
       if (part.startsWith(prefix)) offers.receive(part.slice(prefix.length), data)
     }
+    return this.#offers.map((offers) => offers.drained()).find((drained) => drained !== undefined)
   }
 
   /** Resolves when the other Tocsins have received everything. */

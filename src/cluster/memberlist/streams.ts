@@ -67,7 +67,9 @@ export class Streams {
    */
   request<T>(transport: Transport, { to, message, read }: StreamRequest<T>): Promise<T> {
     return this.#open(transport, to, async (socket) => {
-      socket.write(Buffer.concat([labelHeader(this.#options.label), await message()]))
+      const label = labelHeader(this.#options.label)
+      const bytes = await message()
+      socket.write(label.length === 0 ? bytes : Buffer.concat([label, bytes]))
       return read(await this.#read(new StreamReader(incoming(socket))))
     })
   }

@@ -5,7 +5,7 @@ import { type Condition, conditions, outsideConditions } from '../../src/model/c
 
 const all: readonly (readonly [string, Condition])[] = Object.entries({ ...conditions, ...outsideConditions })
 
-const subject = '{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+const subject = '{{ with or $labels.alert $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
 
 /** Returns config/monitoring/tocsin-alerts.yml. */
 export function monitoringRules(): string {

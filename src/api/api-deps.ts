@@ -2,6 +2,7 @@
 // an interface with only the dependencies that it uses.
 
 import type { AlertStore } from '../alerting/alerts/alert-store.ts'
+import type { Capacity } from '../alerting/capacity/capacity.ts'
 import type { Route } from '../alerting/routing/route.ts'
 import type { SilenceStore } from '../alerting/silences/silence-store.ts'
 import type { Alert } from '../model/alert.ts'
@@ -30,6 +31,8 @@ import type { MatcherTexts, ParsedMatcherTexts } from './v2/parse-matcher-texts.
 export interface ApiDeps extends AlertSources, ManagementDeps, ResultSources {
   readonly options: ApiOptions
   readonly live: Pick<LiveFeed, 'cursor' | 'connect'>
+  /** Returns how many bytes the process can still use. Unlimited by default. */
+  readonly freeMemory?: (() => number) | undefined
   /** Receives the metrics of requests. */
   readonly observer?: HttpObserver
   /** Traces requests. Absent in tests that need no traces. */
@@ -49,6 +52,8 @@ export interface AlertSources {
   readonly bus: EventBus
   /** How much memory the process may use, in bytes. Undefined if there is no limit. */
   readonly memoryLimit?: number | undefined
+  /** What the stores may take on. Undefined if there is no limit. */
+  readonly capacity?: Pick<Capacity, 'share' | 'refusals' | 'refusesToEnter'> | undefined
   /** The configuration that is currently loaded. */
   config(): ApiConfig
   readonly refusals: Pick<RefusalWatch, 'answered' | 'problem'>

@@ -64,7 +64,9 @@ export class RefusalWatch implements Disposable {
   answered(address: string, status: number, isReceived: boolean): void {
     // After any other redirect, a client sends a GET without the alerts.
     if (status === 307 || status === 308) return
-    if (status >= 300) this.#refused(address, `status ${status}, ${causes[status] ?? "see the client's log"}`)
+    // A lack of memory has a condition of its own.
+    if (status >= 300 && !(status === 429 && isReceived))
+      this.#refused(address, `status ${status}, ${causes[status] ?? "see the client's log"}`)
     if (isReceived) this.#receivedAt.set(address, this.#options.clock.now())
     else this.#options.onGap()
   }
@@ -132,7 +134,7 @@ const plugin: FastifyPluginCallback<{ readonly watch: Pick<RefusalWatch, 'answer
     if (request.method === 'POST' && /\/api\/v[12]\/alerts\/?(?:\?|$)/.test(request.url)) {
       // The API answers with a JSON string if it has stored the valid alerts, and with an object if it could not read
       // the body.
-      const isReceived = statusCode < 300 || (statusCode === 400 && String(payload).startsWith('"'))
+      const isReceived = statusCode < 300 || ([400, 429].includes(statusCode) && String(payload).startsWith('"'))
       watch.answered(request.ip ?? '', statusCode, isReceived)
     }
     next()

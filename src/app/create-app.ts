@@ -101,7 +101,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   opened.defer(sendStoredMails({ clock, logger, storage, mail }).cancel)
   const web = await openWebAccess(options, { ...basics, records }, opened)
 
-  const transports = openTransports(ports, basics, opened)
+  const transports = openTransports(ports, { ...basics, capacity: stores.capacity }, opened)
   const membership = opened.use(new Membership(basics))
   const installed = opened.use(new InstalledFeatures(bus))
   const readiness = new Readiness([membership.turns.settling, installed.hooks.catchingUp])
@@ -111,6 +111,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     ...transports,
     ...installed.tracer,
     random,
+    compactHeap: ports.compactHeap,
     turns: { ...membership.turns, settling: () => readiness.pending() },
     isNoticeOutdated: installed.hooks.isNoticeOutdated,
     isAlone: () => membership.cluster.members.length <= 1,
@@ -153,6 +154,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     live,
     options: { ...options.web, matcherMode, pageDirectory: ports.pageDirectory },
     memoryLimit: ports.memoryLimit,
+    capacity: stores.capacity,
+    freeMemory: ports.freeMemory,
     slowMatches: new SlowMatches((input) => requestMatching.run('matchTexts', input)),
     parseMatcherTexts: (input) => requestMatching.run('parseMatcherTexts', input),
     metrics: () => metrics.expose(),

@@ -120,7 +120,7 @@ export function sharedTables(
   { cluster, engine }: Options,
   parts: Pick<
     Services,
-    'clock' | 'bus' | 'scheduler' | 'records' | 'silences' | 'notificationLog' | 'alerts' | 'coordinator'
+    'clock' | 'bus' | 'scheduler' | 'records' | 'silences' | 'notificationLog' | 'alerts' | 'coordinator' | 'capacity'
   >,
 ): readonly SharedTable[] {
   const { bus, scheduler, records, alerts, coordinator } = parts
@@ -129,11 +129,12 @@ export function sharedTables(
   bus.on('running cluster joined', () => void parts.notificationLog.gc())
   const hasOthers = expectsOtherInstances({ cluster, engine })
   const groupsWithKey = (key: string) => coordinator.groupsWithKey(key)
+  const hasRoom = (fingerprint: string) => parts.capacity.hasRoomForEnd(alerts.find(fingerprint))
   return [
     sharedRecords(records, scheduler),
     sharedSilences({ ...parts, onProblem: (error) => bus.emit({ type: 'gossip invalid', error }) }),
     sharedNotificationLog({ ...parts, labelsOf: (fingerprint) => alerts.find(fingerprint)?.labels }),
-    new SharedAlerts({ ...parts, ends: new AlertEnds({ ...parts, hasOthers, groupsWithKey }) }),
+    new SharedAlerts({ ...parts, ends: new AlertEnds({ ...parts, hasOthers, hasRoom, groupsWithKey }) }),
   ]
 }
 

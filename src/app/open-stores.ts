@@ -1,6 +1,8 @@
 // Opens the data directory, and the stores that keep their rows in it.
 
 import { AlertStore } from '../alerting/alerts/alert-store.ts'
+import { Capacity } from '../alerting/capacity/capacity.ts'
+import { unload } from '../alerting/capacity/load-what-fits.ts'
 import { GroupTimers } from '../alerting/dispatch/group-timers.ts'
 import { NotificationLog } from '../alerting/notification-log/notification-log.ts'
 import { SilenceStore } from '../alerting/silences/silence-store.ts'
@@ -37,19 +39,24 @@ export async function openStores(
   const alertMatching = opened.use(new WorkerPool<WorkerJobs>({ clock, file: workerFile }))
   const requestMatching = opened.use(new WorkerPool<WorkerJobs>({ clock, file: workerFile }))
   const slowMatches = new SlowMatches((input) => alertMatching.run('matchTexts', input))
-  const records = opened.use(new RecordStore(shared))
+  const capacity = new Capacity({ clock, bus, bytes: ports.capacity ?? Number.POSITIVE_INFINITY })
+  const records = opened.use(new RecordStore({ ...shared, meter: capacity.records }))
   const silences = new SilenceStore({
     ...shared,
     limits: options.silences,
+    meter: capacity.silences,
     mode: options.features.matcherMode,
     scheduler,
     slowMatches,
     validateLargeMatchers: (input) => requestMatching.run('validateLargeMatchers', input),
   })
   const notificationLog = opened.use(
-    new NotificationLog({ ...shared, member: options.engine?.name ?? options.cluster?.peerName }),
+    new NotificationLog({ ...shared, meter: capacity.log, member: options.engine?.name ?? options.cluster?.peerName }),
   )
-  const alerts = opened.use(new AlertStore({ ...shared, ...options.alerts }))
-  const groupTimers = opened.use(new GroupTimers(shared))
-  return { storage, records, silences, notificationLog, alerts, groupTimers, slowMatches, requestMatching }
+  const alerts = opened.use(new AlertStore({ ...shared, ...options.alerts, meter: capacity.alerts }))
+  const groupTimers = opened.use(new GroupTimers({ ...shared, meter: capacity.timers }))
+  const stores = { capacity, storage, records, silences, notificationLog, alerts, groupTimers }
+  // The rest of the start needs room too.
+  if (capacity.hasStopped) unload({ ...stores, compactHeap: ports.compactHeap })
+  return { ...stores, slowMatches, requestMatching }
 }

@@ -1,6 +1,6 @@
 // The connections of the server to the outside world. Tests replace these connections, and no other part of the server.
 
-import { availableParallelism } from 'node:os'
+import { availableParallelism, totalmem } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { GossipClusterOptions } from '../cluster/gossip/gossip-cluster.ts'
@@ -12,6 +12,7 @@ import { onBugReport } from '../platform/bug-reports.ts'
 import { type Clock, utilizationMeter } from '../platform/event-loop/clock.ts'
 import { LoadDetector } from '../platform/event-loop/workers/load-detector.ts'
 import { WorkerPool } from '../platform/event-loop/workers/worker-pool.ts'
+import { freeMemory } from '../platform/free-memory.ts'
 import { HostResolver } from '../platform/network/dns/host-resolver.ts'
 import { HttpNetwork } from '../platform/network/http-client/http-network.ts'
 import { RefreshTokens } from '../platform/network/http-client/oauth2/refresh-tokens.ts'
@@ -24,7 +25,8 @@ import { openSqliteStorage, type SqliteStorageOptions } from '../platform/storag
 import type { Storage } from '../platform/storage/storage.ts'
 import type { LogSink } from '../platform/telemetry/logger.ts'
 import { readBuildInfo } from '../platform/version.ts'
-import { isLowMemoryLimit } from './memory-limit.ts'
+import { capacityFor, isLowMemoryLimit } from './memory-limit.ts'
+import { garbageCollector } from './v8-settings.ts'
 
 export interface Ports extends FeaturePorts {
   readonly clock: Clock
@@ -49,6 +51,12 @@ export interface Ports extends FeaturePorts {
   readonly composerThreads: number
   /** How much memory the process may use, in bytes, as the limit of its container says. Undefined without a limit. */
   readonly memoryLimit?: number | undefined
+  /** How many bytes the stores may take on. Unlimited by default. */
+  readonly capacity?: number
+  /** See the function `freeMemory`. Unlimited by default. */
+  readonly freeMemory?: () => number
+  /** Gives unused memory back to the system. It blocks. */
+  readonly compactHeap?: () => void
   /** Whether to expose the process_* and nodejs_* metrics. They describe the whole process, not a single server. */
   readonly processMetrics: boolean
   /** The directory with the built web page. Undefined if there is no page. */
@@ -86,6 +94,12 @@ export function systemPorts({ clock, logSink, disk }: { clock: Clock; logSink: L
     onBugReport,
     composerThreads: 2,
     memoryLimit,
+    capacity: capacityFor({
+      memory: Math.min(memoryLimit ?? Number.POSITIVE_INFINITY, totalmem()),
+      heap: process.getBuiltinModule('node:v8').getHeapStatistics().heap_size_limit,
+    }),
+    freeMemory,
+    compactHeap: () => garbageCollector()({ flavor: 'last-resort' }),
     hasLittleMemory: isLowMemoryLimit(memoryLimit),
     processMetrics: true,
     pageDirectory: fileURLToPath(packageFile('dist/ui')),

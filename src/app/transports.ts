@@ -1,10 +1,12 @@
 // The clients through which integrations send notifications.
 
+import { minFloodSize } from '../alerting/capacity/alert-tally.ts'
 import type { Config } from '../alerting/config/config.ts'
 import type { CoordinatorOptions } from '../alerting/coordinator/coordinator.ts'
 import type { Services } from '../features/feature.ts'
 import type { EmailConfig } from '../integrations/email/schema.ts'
 import { buildIntegration } from '../integrations/integration.ts'
+import type { Delivery } from '../model/notification.ts'
 import { WorkerPool } from '../platform/event-loop/workers/worker-pool.ts'
 import { workerFile } from '../platform/package-files.ts'
 import type { WorkerJobs } from '../worker.ts'
@@ -15,7 +17,7 @@ import type { Ports } from './ports.ts'
  */
 export function openTransports(
   ports: Ports,
-  { clock, logger }: Pick<Services, 'clock' | 'logger'>,
+  { clock, logger, capacity }: Pick<Services, 'clock' | 'logger' | 'capacity'>,
   opened: AsyncDisposableStack,
 ): Pick<CoordinatorOptions, 'buildIntegration' | 'runComposeJob'> {
   const { network, mail, composerThreads: threads } = ports
@@ -26,10 +28,12 @@ export function openTransports(
     ),
   )
   opened.defer(() => mail.close?.())
+  // The thousands of small messages of a flood would take a fifth of its memory.
+  const omitsPayload = ({ alerts }: Delivery): boolean => alerts.length < minFloodSize && capacity.isFlood(alerts[0])
   return {
     // A spread would copy the current value of the getter `externalURL`.
     buildIntegration: (entry, context) =>
-      buildIntegration(entry, Object.assign(context, { network: threaded ?? network, mail })),
+      buildIntegration(entry, Object.assign(context, { network: threaded ?? network, mail, omitsPayload })),
     runComposeJob: threads > 0 ? (input, job) => composers.run('composeMessage', input, job) : undefined,
   }
 }

@@ -3,6 +3,7 @@
 
 import { type Duration, second } from '../model/time/instant.ts'
 import { type Clock, every, type Timer, utilizationMeter } from '../platform/event-loop/clock.ts'
+import { freeMemory } from '../platform/free-memory.ts'
 import { isLowMemoryLimit } from './memory-limit.ts'
 
 const mebibyte = 2 ** 20
@@ -48,25 +49,35 @@ const usualGrowth = 40
  */
 const busyGrowth = 48 * mebibyte
 
+/** With less than these shares of the container free, memory is watched closely, and then collected at once. */
+const minFree = { relaxed: 0.3, safe: 0.1 }
+
+const watchInterval: Duration = 0.1 * second
+
+/** Returns a function that runs a full garbage collection. With `flavor: 'last-resort'`, it also compacts the heap. */
+export function garbageCollector(): (options: { readonly flavor?: 'last-resort' }) => void {
+  let gc: ((options: object) => void) | undefined
+  return (options) => {
+    if (gc === undefined) process.getBuiltinModule('node:v8').setFlagsFromString('--expose-gc')
+    gc ??= process.getBuiltinModule('node:vm').runInNewContext('gc')
+    gc?.({ type: 'major', execution: 'sync', ...options })
+  }
+}
+
 /**
  * Call this when the code of the start is loaded, because code that is loaded later is compiled without a cache.
  * @param limit the memory limit in bytes; 0 if there is none
  */
 export function applyV8Settings(clock: Clock, limit: number): Timer {
   const { getHeapStatistics, setFlagsFromString } = process.getBuiltinModule('node:v8')
-  const { runInNewContext } = process.getBuiltinModule('node:vm')
   let growth = 0
   const setGrowth = (percent: number): void => {
     if (percent !== growth && !isLowMemoryLimit(limit)) setFlagsFromString(`--heap-growing-percent=${percent}`)
     growth = percent
   }
   setGrowth(usualGrowth)
-  for (const flag of ['--no-wasm-dynamic-tiering', '--no-wasm-tier-up', '--expose-gc']) setFlagsFromString(flag)
-  let gc: ((options: object) => void) | undefined
-  const collect = (options: object): void => {
-    gc ??= runInNewContext('gc')
-    gc?.({ type: 'major', execution: 'sync', ...options })
-  }
+  for (const flag of ['--no-wasm-dynamic-tiering', '--no-wasm-tier-up']) setFlagsFromString(flag)
+  const collect = garbageCollector()
   const utilization = utilizationMeter()
   let compactedTo = 0
   let maxHeap = maxHeapWithGarbage
@@ -89,7 +100,20 @@ export function applyV8Settings(clock: Clock, limit: number): Timer {
   const firstCollection = clock.at(clock.now() + firstCollectionDelay, () => {
     if (utilization() < busyUtilization && getHeapStatistics().used_heap_size <= maxCompactedHeap) collect({})
   })
+  // V8 does not know the container's limit. Its collections can lag behind a flood by tens of megabytes.
+  let watch: Timer | undefined
+  let freeAfterCollection = Number.POSITIVE_INFINITY
+  const watchLimit = (): void => {
+    const free = freeMemory()
+    freeAfterCollection = Math.max(freeAfterCollection, free)
+    watch = free < minFree.relaxed * limit ? clock.at(clock.now() + watchInterval, watchLimit) : undefined
+    if (free > minFree.safe * limit || free > freeAfterCollection - minGrowth) return
+    setFlagsFromString('--optimize-for-size')
+    collect({})
+    freeAfterCollection = freeMemory()
+  }
   const checks = every(clock, checkInterval, () => {
+    if (watch === undefined && isLowMemoryLimit(limit)) watchLimit()
     try {
       followLoad()
     } catch {
@@ -101,6 +125,7 @@ export function applyV8Settings(clock: Clock, limit: number): Timer {
     cancel() {
       firstCollection.cancel()
       checks.cancel()
+      watch?.cancel()
     },
   }
 }

@@ -4,6 +4,7 @@
 
 import type { LookupFunction } from 'node:net'
 import type { AlertStore } from '../alerting/alerts/alert-store.ts'
+import type { Capacity } from '../alerting/capacity/capacity.ts'
 import type { ListResources } from '../alerting/config/parts/parts-loader.ts'
 import type { Coordinator, CoordinatorOptions } from '../alerting/coordinator/coordinator.ts'
 import type { NotificationLog } from '../alerting/notification-log/notification-log.ts'
@@ -63,6 +64,7 @@ export interface Services {
   /** The default is final only when the server listens. */
   readonly externalURL: () => string
   readonly storage: Storage
+  readonly capacity: Capacity
   readonly records: RecordStore
   readonly alerts: AlertStore
   readonly silences: SilenceStore

@@ -135,6 +135,8 @@ export interface IntegrationContext {
   readonly readFile?: RequestInput<EntryConfig>['readFile'] | undefined
   /** Secrets that may be in any option. Errors and payloads are shown without them. */
   readonly secrets?: readonly Secret[] | undefined
+  /** Whether the result of an attempt gets no `payload`, to save memory. A failed one is kept until the retry. */
+  readonly omitsPayload?: (delivery: Delivery) => boolean
   /** Composes the messages. If absent, they are composed in the main thread, however long that takes. */
   readonly composer?: Composer
   /**
@@ -265,7 +267,8 @@ async function makeAttempt<C extends EntryConfig, G, M>(bound: Bound<C, G, M>, c
   const result = await settled(() => composeAndSend(bound, call, observed))
   const { trace, fitting, sent } = observed
   const { body, secrets: others = [] } = sent
-  const payload = body && { payload: () => payloads.redact(body, [...secrets.read, ...others]) }
+  const payload = body &&
+    !context.omitsPayload?.(call.delivery) && { payload: payloads.later(body, [...secrets.read, ...others]) }
   const redacted = withMistakes(secrets.redact(result), observed)
   trace?.end(redacted)
   const leftOut = leftOutAlerts(call.delivery, fitting, entry.config.maxAlerts)

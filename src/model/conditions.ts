@@ -39,6 +39,16 @@ export const conditions = {
     advice: "Correct the client's address, scheme or credentials, or the web configuration.",
     for: '5m',
   },
+  TocsinAlertFlood: {
+    severity: 'critical',
+    summary: 'Memory is full, so new alerts of a flood are refused, and no one is notified of them',
+    advice: 'Fix the alerting rule that the Status tab names, or give Tocsin more memory.',
+  },
+  TocsinNearCapacity: {
+    severity: 'warning',
+    summary: 'Over 80 % of the memory for alerts is in use. New alerts may soon be refused',
+    advice: 'Fix the alerting rule that the Status tab names, or give Tocsin more memory.',
+  },
   TocsinAlertsArriveEnded: {
     severity: 'critical',
     summary: 'Firing alerts arrive after their end, so no one is notified of them',
@@ -116,8 +126,9 @@ export const conditions = {
   },
   TocsinStateQuarantined: {
     severity: 'warning',
-    summary: 'Damaged data was quarantined',
-    advice: 'Check for missing silences. The damaged file is still in `--storage.path`.',
+    summary: 'Data that was damaged, or did not fit into memory, was quarantined',
+    advice:
+      'The Status tab says which. After damage, check for missing silences. The file is still in `--storage.path`.',
     expr: 'tocsin_storage_quarantined_total > 0',
   },
   // If the engine is the cause, TocsinEngineDown pages instead.

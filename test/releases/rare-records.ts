@@ -1,4 +1,4 @@
-// Stored data that needs roles or a short retention, which the installation otherwise runs without.
+// Stored data that needs roles, a short retention or a limit, which the installation otherwise runs without.
 
 import { hash } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
@@ -27,7 +27,8 @@ export async function storeRareRecords(
     ],
   }
   writeFileSync(join(folder, 'roles.yml'), JSON.stringify({ tocsin }))
-  await restart(0, ['--web.config.file=roles.yml', '--data.retention=1s', '--data.maintenance-interval=1s'])
+  const limits = ['--data.retention=1s', '--data.maintenance-interval=1s', '--alerts.per-alertname-limit=1']
+  await restart(0, ['--web.config.file=roles.yml', ...limits])
   const send = async (line: string, body?: unknown, user = 'admin'): Promise<string> => {
     const [method = '', path] = line.split(' ')
     const headers = {
@@ -48,6 +49,8 @@ export async function storeRareRecords(
   await send('POST /api/v2/alerts', [
     { labels: { alertname: 'Forgotten', team: 'forgotten' }, startsAt: new Date(), endsAt },
   ])
+  // The history records that this one is refused.
+  await send('POST /api/v2/alerts', [{ labels: { alertname: 'Forgotten', team: 'refused' }, endsAt }])
   await until('/forgotten is notified', async () => received.some(({ path }) => path === '/forgotten'))
   await send('POST /api/v2/silences', { matchers: teamIs('forgotten'), startsAt: new Date(), endsAt, ...author })
   const collections = async () =>

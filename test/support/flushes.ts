@@ -110,7 +110,7 @@ export class FlushBench {
         : { startsAt: now, endsAt: timestampOf(now.at + 60 * day) }
       return { ...alert, ...times, updatedAt: now, ...more }
     })
-    return this.alerts.put(posted)
+    return this.alerts.put(posted).then(() => undefined)
   }
 
   /** Silences the alerts whose names match a regular expression, for an hour. */

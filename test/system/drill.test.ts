@@ -133,6 +133,18 @@ const keepDoing = (action: (router: AlertRouter) => Promise<unknown>) => async (
 const keepFiring = (receiver: string) =>
   keepDoing((router) => router.post('/api/v2/alerts', [{ labels: { alertname: receiver, at: `${Date.now()}` } }]))
 
+/** Starts a server with little memory, and sends alerts until `share` of it is in use or they are refused. */
+const fillTo = (share: number) => async (site: Site) => {
+  const router = await site.start([], undefined, ['env', 'NODE_OPTIONS=--max-old-space-size=64', ...serverCommand])
+  for (let batch = 0; ((await router.metric('tocsin_capacity_used_ratio')) ?? 0) < share; batch++) {
+    const alerts = Array.from({ length: 50 }, (_, index) => ({
+      labels: { alertname: 'PathErrors', path: `/${batch}/${index}/`.padEnd(2000, 'x') },
+    }))
+    if ((await router.post('/api/v2/alerts', alerts)).status === 429) break
+  }
+  return router
+}
+
 interface Drill {
   readonly servers?: number
   /** Of the problem on the Status tab. */
@@ -216,6 +228,8 @@ contexts: [{ name: test, context: { cluster: test, user: test, namespace: monito
     heading: 'Alerts are being rejected',
     cause: keepDoing((router) => router.post('/wrong-prefix/api/v2/alerts', [])),
   },
+  TocsinAlertFlood: { heading: 'Memory is full, so new alerts of a flood are refused', cause: fillTo(1) },
+  TocsinNearCapacity: { heading: 'The memory for alerts is nearly full', cause: fillTo(0.81) },
   TocsinAlertsArriveEnded: {
     heading: "A client's clock differs from this server's",
     cause: keepDoing((router) => {

@@ -44,6 +44,8 @@ interface AcknowledgementStoreOptions extends StandingSources {
   /** Returns the open groups of an alert. */
   readonly groupsOf: (alert: Alert) => readonly Group[]
   readonly isMuted: (group: Group) => boolean
+  /** Whether there is memory for one more acknowledgement that no one has asked for directly. */
+  readonly hasRoom?: () => boolean
   /** Returns a promise while this instance catches up with the other instances of its cluster. */
   readonly settling: () => Promise<void> | undefined
 }
@@ -222,7 +224,7 @@ export class AcknowledgementStore {
     const { fingerprint } = alert.labels
     if (answer === undefined || answer.createdAt === this.#withdrawn.get(fingerprint) || this.find(fingerprint))
       return undefined
-    return this.#set(alert, answer, { isDerived: true })
+    return this.#options.hasRoom?.() === false ? undefined : this.#set(alert, answer, { isDerived: true })
   }
 
   #keepDuringGap(alert: Alert, since: Instant): void {

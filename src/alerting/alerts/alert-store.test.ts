@@ -192,7 +192,7 @@ test('the version changes when alerts are stored or removed, and not otherwise',
     return store.version !== before
   }
   expect(await isChangedBy(() => post('03:00'))).toBe(true)
-  expect(await isChangedBy(() => store.put([]))).toBe(false)
+  expect(await isChangedBy(async () => void (await store.put([])))).toBe(false)
   expect(await isChangedBy(() => store.forgetOlderThan(at('03:00')))).toBe(false)
   expect(await isChangedBy(() => collectAt('03:03'))).toBe(false)
   expect(await isChangedBy(() => collectAt('03:04'))).toBe(true)

@@ -7,8 +7,8 @@ import { alertNameLabel } from '../../model/labels/label-set.ts'
 import { type Duration, type Instant, minute, second, type Timestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { type Clock, every, type Timer } from '../../platform/event-loop/clock.ts'
-import type { Storage } from '../../platform/storage/storage.ts'
-import { WriteBehindTable } from '../../platform/storage/write-behind-table.ts'
+import type { RowMeter, Storage } from '../../platform/storage/storage.ts'
+import { type Reloadable, WriteBehindTable } from '../../platform/storage/write-behind-table.ts'
 import { alertSegments } from './alert-segments.ts'
 import { AlertnameLimit } from './alertname-limit.ts'
 import { arrivalAfterEnd, planUpdate, type UpdateContext, type UpdatePlan } from './plan-update.ts'
@@ -30,6 +30,15 @@ export interface AlertStoreOptions {
   readonly gcInterval: Duration
   /** The maximum number of alerts with the same alertname. 0 or less means no limit. */
   readonly perAlertnameLimit: number
+  /** Without it, memory is not limited. */
+  readonly meter?: AlertMeter | undefined
+}
+
+export interface AlertMeter extends RowMeter<Alert> {
+  /** Returns what there is room for: the alert, the alert with the annotations of `stored`, or nothing. */
+  admit(alert: Alert, stored: Alert | undefined, context: UpdateContext): Alert | undefined
+  /** Called for an alert that the limit for its alertname has refused. */
+  limited(alert: Alert, now: Instant): void
 }
 
 /** Returns the fingerprints of the alerts that groups still hold, or undefined if there are no groups yet. */
@@ -43,6 +52,7 @@ export class AlertStore implements AsyncDisposable {
   readonly #clock: Clock
   readonly #bus: EventBus
   readonly #limit: AlertnameLimit | undefined
+  readonly #meter: AlertMeter | undefined
   readonly #gcTimer: Timer
   /** All alerts, including those in `#pendingResolves`. */
   readonly #alerts: WriteBehindTable<Alert>
@@ -62,7 +72,8 @@ export class AlertStore implements AsyncDisposable {
   #version = 0
   #listeners: readonly AlertsListener[] = []
 
-  constructor({ clock, bus, storage, gcInterval, perAlertnameLimit }: AlertStoreOptions) {
+  constructor({ clock, bus, storage, gcInterval, perAlertnameLimit, meter }: AlertStoreOptions) {
+    this.#meter = meter
     this.#clock = clock
     this.#bus = bus
     this.#limit = perAlertnameLimit > 0 ? new AlertnameLimit(perAlertnameLimit) : undefined
@@ -73,13 +84,26 @@ export class AlertStore implements AsyncDisposable {
       name: 'alert_journal',
       format: alertSegments(),
       delay: writeDelay,
+      meter,
     })
     this.#restore()
   }
 
+  /** For a start whose data does not fit into memory. */
+  readonly table: Reloadable<Alert> = {
+    unload: () => this.#alerts.unload(),
+    rewrite: () => this.#alerts.rewrite(),
+    reload: (filter) => {
+      this.#alerts.reload(filter)
+      this.#version++
+      this.#restore()
+    },
+  }
+
   /**
    * Merges received alerts with the stored ones, and calls the listeners with the results before it returns its
-   * promise. Drops an alert that exceeds the limit for its alertname, and emits an event about it.
+   * promise. Drops an alert that exceeds the limit for its alertname, and emits an event about it. Resolves with the
+   * firing alerts that were dropped for lack of memory.
    *
    * The promise resolves when new and changed alerts are on disk. It does not wait for resent alerts. If the write
    * fails, the promise rejects with a StorageError. The alerts are processed nevertheless, and the store retries the
@@ -88,25 +112,28 @@ export class AlertStore implements AsyncDisposable {
    * Follows Alertmanager's provider/mem/mem.go (Put).
    * @param from who has sent the alerts: see `isCopy`
    */
-  async put(alerts: readonly Alert[], from: UpdateContext['from'] = 'client'): Promise<void> {
+  async put(alerts: readonly Alert[], from: UpdateContext['from'] = 'client'): Promise<readonly Alert[]> {
     const context = { from, now: this.#clock.now() }
     const accepted: Alert[] = []
+    const refused: Alert[] = []
     let mustWait = false
     for (const update of alerts) {
       const plan = this.#admit(update, context)
-      if (plan === undefined) continue
+      if (plan === 'no room' && !isResolvedAt(update, context.now)) refused.push(update)
+      if (typeof plan === 'string') continue
       // Groups also get the ends that Prometheus repeats, because a silence may have withheld the first.
       accepted.push(plan.after)
       if (this.#write(plan)) mustWait = true
       this.#noteReceipt(plan, context)
     }
-    if (accepted.length === 0) return
+    if (accepted.length === 0) return refused
     this.#version++
     // The flush is requested before the listeners run. So the writes of the listeners are committed together with the
     // alerts or later, but never earlier.
     const written = mustWait ? this.#alerts.flush() : undefined
     for (const listener of this.#listeners) listener(accepted, context.now)
     await written
+    return refused
   }
 
   get(fingerprint: Fingerprint): Alert | undefined {
@@ -196,17 +223,16 @@ export class AlertStore implements AsyncDisposable {
     // During the start, nothing is removed: an alert that has timed out during the downtime may yet be extended.
     if (referenced === undefined) return
     const now = this.#clock.now()
-    const resolved = [...this.all()].filter((alert) => isResolvedAt(alert, now))
-    if (resolved.length > 0) this.#version++
-    for (const alert of resolved) {
-      const { fingerprint } = alert.labels
-      this.#restored.delete(fingerprint)
-      this.#copies.delete(fingerprint)
-      this.#pendingResolves.add(fingerprint)
-      this.#bus.emit({ type: 'alert removed', alert })
-    }
+    for (const alert of [...this.all()]) if (isResolvedAt(alert, now)) this.#remove(alert)
     this.#deleteUnreferenced(referenced)
     this.#limit?.dropStale(now)
+  }
+
+  /** Deletes a resolved alert at once, to free its memory. No group or receiver may be waiting for it. */
+  release(alert: Alert): void {
+    const { fingerprint } = alert.labels
+    if (!this.#isRemoved(fingerprint)) this.#remove(alert)
+    this.#delete(fingerprint)
   }
 
   /**
@@ -232,10 +258,12 @@ export class AlertStore implements AsyncDisposable {
     await this.#alerts[Symbol.asyncDispose]()
   }
 
-  /** Returns undefined if the update is dropped. */
-  #admit(update: Alert, context: UpdateContext): UpdatePlan | undefined {
-    const { fingerprint } = update.labels
-    const plan = planUpdate(update, this.find(fingerprint), this.#isRemoved(fingerprint), context)
+  #admit(received: Alert, context: UpdateContext): UpdatePlan | 'no room' | 'limited' {
+    const { fingerprint } = received.labels
+    const stored = this.find(fingerprint)
+    const update = this.#meter === undefined ? received : this.#meter.admit(received, stored, context)
+    if (update === undefined) return 'no room'
+    const plan = planUpdate(update, stored, this.#isRemoved(fingerprint), context)
     const late = arrivalAfterEnd(update, plan.before, context)
     if (late) this.#bus.emit({ type: 'alert received ended', ...late })
     if (this.#limit === undefined) return plan
@@ -243,7 +271,8 @@ export class AlertStore implements AsyncDisposable {
     const alertname = labels.get(alertNameLabel)
     if (this.#limit.admit({ alertname, fingerprint, endsAt: endsAt.at, now: context.now })) return plan
     this.#bus.emit({ type: 'alert limited', alertname })
-    return undefined
+    this.#meter?.limited(update, context.now)
+    return 'limited'
   }
 
   /** Returns whether the response has to wait for the disk. */
@@ -271,11 +300,23 @@ export class AlertStore implements AsyncDisposable {
       const { endsAt, updatedAt } = this.find(fingerprint) ?? {}
       // A timeout comes after the last post. A posted end may be an hour older than its post.
       const lastChange = Math.max(endsAt?.at ?? 0, updatedAt?.at ?? 0, this.#repeatedAt.get(fingerprint) ?? 0)
-      if (referenced.has(fingerprint) || lastChange > retainedAfter) continue
-      this.#repeatedAt.delete(fingerprint)
-      this.#pendingResolves.delete(fingerprint)
-      this.#alerts.delete(fingerprint)
+      if (!referenced.has(fingerprint) && lastChange <= retainedAfter) this.#delete(fingerprint)
     }
+  }
+
+  #remove(alert: Alert): void {
+    const { fingerprint } = alert.labels
+    this.#version++
+    this.#restored.delete(fingerprint)
+    this.#copies.delete(fingerprint)
+    this.#pendingResolves.add(fingerprint)
+    this.#bus.emit({ type: 'alert removed', alert })
+  }
+
+  #delete(fingerprint: Fingerprint): void {
+    this.#repeatedAt.delete(fingerprint)
+    this.#pendingResolves.delete(fingerprint)
+    this.#alerts.delete(fingerprint)
   }
 
   #isRemoved(fingerprint: Fingerprint): boolean {
@@ -289,9 +330,10 @@ export class AlertStore implements AsyncDisposable {
   /** Marks all alerts that were loaded from disk as restored, and counts them for the limit per alertname. */
   #restore(): void {
     const now = this.#clock.now()
+    this.#restored.clear()
     for (const { labels, endsAt } of this.#alerts.values()) {
       const { fingerprint } = labels
-      this.#restored.add(fingerprint)
+      if (!this.#copies.has(fingerprint)) this.#restored.add(fingerprint)
       this.#limit?.admit({ alertname: labels.get(alertNameLabel), fingerprint, endsAt: endsAt.at, now })
     }
   }

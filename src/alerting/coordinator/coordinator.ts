@@ -14,6 +14,8 @@ import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
 import type { Timer } from '../../platform/event-loop/timer-queue.ts'
 import { summarizeWarnings } from '../../platform/schema/config-error.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
+import { loadWhatFits, type StoredData } from '../capacity/load-what-fits.ts'
+import { Reclaimer } from '../capacity/reclaimer.ts'
 import type { Config } from '../config/config.ts'
 import type { LoadScope } from '../config/load-config.ts'
 import { newlyRefused, statusOf } from '../config/parts/part-snapshots.ts'
@@ -40,7 +42,7 @@ import { createServices, type ServiceOptions } from './create-services.ts'
 /** Interval between removals of resolved alerts from the inhibitor. */
 const inhibitorGcInterval: Duration = 15 * minute
 
-export interface CoordinatorOptions extends ServiceOptions, ReceiverOptions {
+export interface CoordinatorOptions extends ServiceOptions, ReceiverOptions, Pick<StoredData, 'compactHeap'> {
   readonly groupTimers: GroupTimers
   /** Begins the span in which this number of alerts is routed. Returns undefined if nothing is traced. */
   readonly traceDispatch?: (alerts: number) => { end(): void } | undefined
@@ -62,6 +64,7 @@ export class Coordinator {
   readonly #options: CoordinatorOptions
   readonly #unsubscribe: () => void
   readonly #gcTimer: Timer
+  #reclaimer: Reclaimer | undefined
   #startAt: Instant
   /** The end of `holdAfterFreeze`. */
   #heldUntil: Instant = 0
@@ -187,9 +190,11 @@ export class Coordinator {
    * behind. Await this before `NotificationLog.gc`, which deletes entries that may be needed for a resolution.
    */
   async gc(): Promise<void> {
-    this.acknowledgements.gc()
+    // An alert for which there is no room here may still fire.
+    const hasAllAlerts = !this.#options.capacity?.refusals.incompleteNames.size
+    if (hasAllAlerts) this.acknowledgements.gc()
     if (this.#options.turns.settling?.() !== undefined) return
-    void this.escalator.gc()
+    if (hasAllAlerts) void this.escalator.gc()
     await this.#services.openIncidents.gc(this.#options.scheduler.startJob())
   }
 
@@ -197,6 +202,7 @@ export class Coordinator {
   stop(): void {
     this.#unsubscribe()
     this.#gcTimer.cancel()
+    this.#reclaimer?.stop()
     this.#services.endedSilences[Symbol.dispose]()
     this.#services.handovers.stop()
     this.#services.openIncidents.stop()
@@ -269,25 +275,50 @@ export class Coordinator {
     const { bus, clock, configFile, loadConfig } = this.#options
     try {
       const config = await loadConfig(scope)
+      await this.#makeRoomFor(config)
       const placements = new Placements(config.route)
       // This comes before the build, which has to see the incidents that are opened meanwhile.
       if (this.#loaded !== undefined) await this.#routeInAdvance(config, placements)
       return { next: this.#build(config), placements }
     } catch (error) {
+      this.#options.capacity?.abandon()
       const message = reportIfBug(error, 'configuration')
       bus.emit({ type: 'config refused', file: configFile, error: message, at: clock.now() })
       throw error
     }
   }
 
+  /** If the alerts do not fit under a configuration, a reload throws an Error, and a start keeps only some of them. */
+  async #makeRoomFor(config: Config): Promise<void> {
+    const { alerts, capacity, scheduler } = this.#options
+    if (capacity === undefined) return
+    const labelSets = this.#labelSets()
+    if (labelSets.length > 0) await this.#computeSlowMatches(config, labelSets)
+    const fits = await runWithinBudget(
+      capacity.prepare(config, alerts.includingPendingResolves()),
+      scheduler.startJob(),
+    )
+    if (this.#loaded !== undefined) {
+      if (fits) return
+      throw new Error(
+        `${config.file}: with these routes and receivers, the ${labelSets.length} stored alerts and their groups would not fit into memory. Use fewer labels in group_by or fewer integrations, wait until alerts have resolved, or give Tocsin more memory`,
+      )
+    }
+    if (fits) capacity.configure(config)
+    if (!fits || capacity.isOverfull()) await loadWhatFits(config, { ...this.#options, capacity })
+  }
+
   /** Routes the present alerts in short steps, so that `#swap` has to route only those that arrive meanwhile. */
   async #routeInAdvance(config: Config, placements: Placements): Promise<void> {
-    const { scheduler, slowMatches } = this.#options
     const labelSets = this.#labelSets()
     if (labelSets.length === 0) return
+    await this.#computeSlowMatches(config, labelSets)
+    await runWithinBudget(placements.prepare(labelSets), this.#options.scheduler.startJob())
+  }
+
+  #computeSlowMatches(config: Config, labelSets: readonly LabelSet[]): Promise<void> | undefined {
     const matcherLists = matcherListsOf(config)
-    await slowMatches.compute((labels) => matcherLists.findSlowMatcher(labels), labelSets)
-    await runWithinBudget(placements.prepare(labelSets), scheduler.startJob())
+    return this.#options.slowMatches.compute((labels) => matcherLists.findSlowMatcher(labels), labelSets)
   }
 
   #labelSets(): readonly LabelSet[] {
@@ -351,9 +382,10 @@ export class Coordinator {
    * inhibitor receives all alerts before the first group can be flushed.
    */
   #swap(next: Generation, placements: Placements): void {
-    const { alerts, clock } = this.#options
+    const { alerts, capacity, clock, notificationLog, records, scheduler } = this.#options
     const now = clock.now()
     const replaced = this.#loaded
+    capacity?.configure(next.config)
     for (const alert of alerts.all()) next.inhibitor.alertChanged(alert, now)
     this.#services.endedSilences.setDefault(next.config.silenceDefaults?.renotify ?? false)
     this.#context = { ...this.#services, generation: next }
@@ -369,6 +401,15 @@ export class Coordinator {
       this.#services.openIncidents.start()
     }
     this.#services.handovers.check()
+    if (capacity === undefined) return
+    this.#reclaimer ??= new Reclaimer({
+      capacity,
+      notificationLog,
+      records,
+      scheduler,
+      context: () => this.flushContext,
+    })
+    capacity.serve(this.#reclaimer)
   }
 
   /** Marks the log entries whose alerts have resolved without a notification: see `markAtStart`. */

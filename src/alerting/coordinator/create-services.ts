@@ -6,8 +6,10 @@ import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
 import { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
+import type { Capacity } from '../capacity/capacity.ts'
 import type { CurrentState } from '../delivery/current-state.ts'
 import { DeliveryChain, type DeliveryChainOptions } from '../delivery/delivery-chain.ts'
+import type { Group } from '../dispatch/group.ts'
 import { Escalator, type EscalatorOptions } from '../escalation/escalator.ts'
 import { stepsOf } from '../escalation/steps.ts'
 import { withDeliveryHints } from '../flush/delivery-hints.ts'
@@ -26,10 +28,12 @@ import { ExpectedSilences } from '../silences/expected-silences.ts'
 import { UnconfirmedAlerts, type UnconfirmedAlertsOptions } from '../unconfirmed/unconfirmed-alerts.ts'
 
 export interface ServiceOptions
-  extends Omit<DeliveryChainOptions, 'currentState' | 'startAt' | 'isAcknowledged' | 'rotas'>,
+  extends Omit<DeliveryChainOptions, 'currentState' | 'startAt' | 'isAcknowledged' | 'rotas' | 'incompleteNames'>,
     Pick<EscalatorOptions, 'scheduler' | 'isAlone' | 'peerTimeout'>,
     Pick<UnconfirmedAlertsOptions, 'storage' | 'startedAt' | 'startAt'>,
     Pick<SharedServices, 'silences' | 'traceFlush'> {
+  /** Undefined in a simulation, whose memory is not limited in this way. */
+  readonly capacity?: Capacity | undefined
   /** Matches regular expressions in a worker thread if they take too long for the main thread. */
   readonly slowMatches: SlowMatches
   /** See `CurrentState.isOutdated`. */
@@ -81,6 +85,8 @@ export function createServices(options: ServiceOptions, owner: Owner): SharedSer
     silences,
     startAt,
     traceFlush: options.traceFlush,
+    addMissingAlert: (group) => addMissingAlert(group, options),
+    mayLack: (labels) => options.capacity?.refusals.mayLack(labels) === true,
     acknowledgements,
     deliveries,
     endedSilences,
@@ -92,6 +98,15 @@ export function createServices(options: ServiceOptions, owner: Owner): SharedSer
     rotas,
     unconfirmed,
   }
+}
+
+function addMissingAlert({ route, labels }: Group, { alerts, capacity, clock }: ServiceOptions): boolean {
+  const alert = capacity?.refusals.takeMissing(route, labels, clock.now())
+  if (alert === undefined || alerts.find(alert.labels.fingerprint) !== undefined) return false
+  capacity?.invite(alert)
+  // The store retries a write that fails.
+  alerts.put([alert], 'other instance').catch(() => undefined)
+  return alerts.get(alert.labels.fingerprint) !== undefined
 }
 
 function createDeliveries(options: ServiceOptions, owner: Owner, rotas: RotaStore): DeliveryChain {
@@ -109,6 +124,7 @@ function createDeliveries(options: ServiceOptions, owner: Owner, rotas: RotaStor
     traceStage,
     turns,
     startAt: owner.startAt,
+    incompleteNames: options.capacity?.refusals.incompleteNames,
     isAcknowledged: (notification) => owner.services().acknowledgements.covers(notification),
     currentState: createCurrentState(options, owner),
   })
@@ -141,7 +157,7 @@ function createCurrentState(options: ServiceOptions, { services, context, curren
 }
 
 function createAcknowledgements(options: ServiceOptions, { loaded, current }: Owner): AcknowledgementStore {
-  const { alerts, bus, clock, records, turns } = options
+  const { alerts, bus, capacity, clock, records, turns } = options
   return new AcknowledgementStore({
     alerts,
     bus,
@@ -153,6 +169,7 @@ function createAcknowledgements(options: ServiceOptions, { loaded, current }: Ow
       const all = loaded() ? matchRoutes(current().config.route, labels) : []
       return { all, escalating: all.filter((route) => stepsOf(route, current()).length > 0) }
     },
+    hasRoom: () => capacity?.refusesToEnter(1) === undefined,
     isMuted: ({ route }) => current().mutedBy(route, clock.now()).length > 0,
   })
 }

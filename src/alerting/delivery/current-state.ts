@@ -46,7 +46,7 @@ export interface CurrentState {
   prepare(alerts: readonly Alert[]): Promise<unknown> | undefined
   /**
    * Returns the current state of earlier copies of alerts, in the same order. An alert that is no longer known counts
-   * as resolved.
+   * as resolved, unless there may have been no room for it here.
    */
   recheck(alerts: readonly Alert[], scopeOf: (alert: Alert) => RecheckScope): readonly RecheckedAlert[]
   /** Sets `renotify`, `nextStep` and `notDue` as a flush with these alerts would: see flush/delivery-hints.ts. */

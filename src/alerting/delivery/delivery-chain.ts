@@ -3,11 +3,13 @@
 
 import type { Integration } from '../../integrations/integration.ts'
 import type { Alert } from '../../model/alert.ts'
+import { pathOfKey } from '../../model/delivery-path.ts'
 import type { DeliveryPolicy, DeliveryState } from '../../model/delivery-policy.ts'
 import type { Notice } from '../../model/notice.ts'
 import { firingIn, type Notification } from '../../model/notification.ts'
 import { membersOf } from '../../model/rota.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import type { LogEntry } from '../notification-log/log-entry.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
 import type { CurrentState } from './current-state.ts'
 import type { GroupHandle } from './delivery-layer.ts'
@@ -50,6 +52,7 @@ export class DeliveryChain {
     this.#options = options
     this.currentState = currentState
     this.loops = new DeliveryLoops({
+      incompleteNames: options.incompleteNames,
       bus,
       clock,
       isAcknowledged,
@@ -97,7 +100,7 @@ export class DeliveryChain {
     }
     this.fallbacks = new Fallbacks({ ...sources, queue, statuses })
     this.rotaDelivery = new RotaDelivery({ bus, notificationLog, rotas, fallbacks: this.fallbacks })
-    this.#openDigests = new OpenDigests(sources)
+    this.#openDigests = new OpenDigests({ ...sources, incompleteNames: options.incompleteNames })
     this.rateLimits = new RateLimits({ bus, clock, currentState, notificationLog, queue, statuses, records, dueAtOf })
     this.#outbox = new Outbox({
       ...sources,
@@ -166,6 +169,16 @@ export class DeliveryChain {
   markUnsent(flushed: Notification, passed: Notification): void {
     const { notificationLog, retention } = this.#options
     markUnsent(flushed, passed, { notificationLog, loops: this.loops }, retention)
+  }
+
+  /** Returns the fingerprints of the alerts that wait for a digest. */
+  heldFingerprints(): Iterable<string> {
+    return Iterator.from(this.#queue.all()).flatMap(({ entries }) => entries.keys())
+  }
+
+  /** Whether the log entry of a notice or a digest is still in use: it waits to be sent, or its incident is open. */
+  needsEntry({ key, groupKey }: Pick<LogEntry, 'key' | 'groupKey'>): boolean {
+    return this.#queue.get(pathOfKey(groupKey).group) !== undefined || this.#openDigests.has(key)
   }
 
   /** See `SendNotice`. */

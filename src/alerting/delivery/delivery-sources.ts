@@ -22,4 +22,6 @@ export interface DeliverySources {
   readonly externalURL: () => string
   /** Nothing is sent before this time. */
   readonly startAt: () => Instant
+  /** See `Refusals.incompleteNames`. */
+  readonly incompleteNames?: ReadonlySet<string> | undefined
 }

@@ -4,9 +4,9 @@
 import { type Duration, type Instant, millisecond } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { type RowFormat, rowSegments } from '../../platform/storage/row-segments.ts'
-import type { Storage } from '../../platform/storage/storage.ts'
+import type { RowMeter, Storage } from '../../platform/storage/storage.ts'
 import { StorageError } from '../../platform/storage/storage-error.ts'
-import { WriteBehindTable } from '../../platform/storage/write-behind-table.ts'
+import { type Reloadable, WriteBehindTable } from '../../platform/storage/write-behind-table.ts'
 
 /** The position of a group in its schedule. */
 export interface GroupTimer {
@@ -34,14 +34,25 @@ export interface NamedTimer extends GroupTimer {
  */
 const writeDelay: Duration = 100 * millisecond
 
+interface GroupTimersOptions {
+  readonly clock: Clock
+  readonly storage: Storage
+  readonly meter?: RowMeter<NamedTimer> | undefined
+}
+
 /** The timers of all groups, keyed by the dispatcher's name for each group. */
 export class GroupTimers implements AsyncDisposable {
   readonly #timers: WriteBehindTable<NamedTimer>
 
   /** Loads the timers from the storage. */
-  constructor({ clock, storage }: { readonly clock: Clock; readonly storage: Storage }) {
+  constructor({ clock, storage, meter }: GroupTimersOptions) {
     const format = rowSegments(timerFormat)
-    this.#timers = new WriteBehindTable({ clock, storage, name: 'group_timers', format, delay: writeDelay })
+    this.#timers = new WriteBehindTable({ clock, storage, name: 'group_timers', format, delay: writeDelay, meter })
+  }
+
+  /** For a start whose data does not fit into memory. */
+  get table(): Reloadable<NamedTimer> {
+    return this.#timers
   }
 
   get(name: string): GroupTimer | undefined {

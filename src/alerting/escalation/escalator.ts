@@ -233,6 +233,11 @@ export class Escalator {
     )
   }
 
+  /** Whether a group escalates whose records have this id. */
+  hasGroup(id: string): boolean {
+    return this.#byId.has(id)
+  }
+
   /**
    * Returns the ids of the steps that an alert has reached on routes where its escalation has stopped, such as the
    * previous shift of a rota. Returns none if the alert escalates on only one route.

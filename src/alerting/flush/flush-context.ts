@@ -1,6 +1,7 @@
 // What the phases of a flush can read. Forecasts and explanations get the same, so they can call the same rules.
 
 import type { EventBus } from '../../model/events/event-bus.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
@@ -36,6 +37,10 @@ export interface SharedServices {
   readonly retiredPaths: RetiredPaths
   readonly openIncidents: OpenIncidents
   readonly deliveries: DeliveryChain
+  /** Stores a firing alert of the group for which there was no room. Returns false if there is none. */
+  readonly addMissingAlert: (group: Group) => boolean
+  /** See `Refusals.mayLack`. */
+  readonly mayLack: (labels: LabelSet) => boolean
   /** `--data.retention`. */
   readonly retention: Duration
   /** Returns the end of `--dispatch.start-delay`, or of `holdAfterFreeze` if that is later. */

@@ -2,6 +2,7 @@
 // notify/notify.go (PipelineBuilder.New). Before that, an alert has passed `AlertStore.put`, `Dispatcher.dispatch` and
 // its `Group`. For the plain case, read only the lines marked with *.
 
+import { isResolvedAt } from '../../model/alert.ts'
 import type { Notification } from '../../model/notification.ts'
 import type { Group } from '../dispatch/group.ts'
 import { leaveResolutionsToDuplicate } from './duplicate-routes.ts'
@@ -21,6 +22,7 @@ const stepPhases: readonly FlushPhase[] = [
 ]
 
 const groupPhases: readonly FlushPhase<Group>[] = [
+  keepIncidentOpen, // only after a flood
   scheduleEarlyFlush, // only after a downtime
   escalate, // only on a route with `escalate`
   trace, // only with `tracing`
@@ -53,6 +55,17 @@ function runPhases<G>(phases: readonly FlushPhase<G>[], flushed: Notification, f
   const run = (index: number, notification: Notification): Delivered =>
     (phases[index] as FlushPhase<G>)(notification, flush, (changed) => run(index + 1, changed))
   return run(0, flushed)
+}
+
+/**
+ * All alerts that this replica has of a flood have resolved, but others still fire that another replica has sent. "All
+ * resolved" would close their incident. So one of them joins the group, and the flush is repeated.
+ */
+function keepIncidentOpen(notification: Notification, { addMissingAlert, group }: Flush<Group>, next: Next): Delivered {
+  const { alerts, now } = notification
+  if (!alerts.every((alert) => isResolvedAt(alert, now)) || !addMissingAlert(group)) return next(notification)
+  group.flushSoon()
+  return Promise.resolve(false)
 }
 
 function scheduleEarlyFlush(notification: Notification, { unconfirmed, group }: Flush<Group>, next: Next): Delivered {

@@ -84,6 +84,11 @@ export class OpenIncidents {
       for (const alert of notification.alerts) withheld.alerts.set(alert.labels.fingerprint, alert)
   }
 
+  /** Whether resolved alerts of the group with this key are kept. */
+  has(key: string): boolean {
+    return this.#withheld.has(key)
+  }
+
   /** Call this when a group has closed, or a reload has stopped it. */
   groupStopped({ key, route }: Pick<Group, 'key' | 'route'>): void {
     const { clock, retention } = this.#options

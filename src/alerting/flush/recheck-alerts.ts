@@ -91,8 +91,9 @@ function routesOf(
   return own.length > 0 ? own : routes
 }
 
-function currentVersion(copy: Alert, { alerts, now }: Sources): Alert {
+function currentVersion(copy: Alert, { alerts, mayLack, now }: Sources): Alert {
   const stored = alerts.find(copy.labels.fingerprint)
+  if (stored === undefined && mayLack(copy.labels)) return copy
   // The store has forgotten the alert, so it has resolved. It ends a second ago, because the caller's `now` may be
   // older.
   if (stored === undefined) return isResolvedAt(copy, now) ? copy : { ...copy, endsAt: timestampOf(now - second) }

@@ -9,6 +9,7 @@ import { type DeliveryPath, isOutboxKey, pathOfKey } from '../../model/delivery-
 import { alertNameLabel, type LabelSet } from '../../model/labels/label-set.ts'
 import { digestName } from '../../model/notice.ts'
 import type { DeliveryData } from '../../model/notification.ts'
+import { anyName, shortName } from '../../model/refusal-period.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { LogEntry } from './log-entry.ts'
 import { importedIdentity, isImported, portableFingerprint, portableIdentity } from './notification-log-snapshot.ts'
@@ -152,6 +153,23 @@ export class LastNotification {
   /** Whether the entry lists all of these alerts in this state. */
   listsAll(alerts: readonly Alert[], status: AlertStatus): boolean {
     return alerts.every(({ labels }) => this.#listed[status].has(this.#identify(labels)))
+  }
+
+  /**
+   * Returns the firing alerts that count as new unless the entry lists them. In a flood of `PathErrors`, replica A has
+   * room for the paths /1 to /9000, and B for others. A's message then stands for B's alerts of that name too, unless
+   * they have begun later. Otherwise, each replica would find the other's message incomplete at every flush.
+   */
+  expectedAmong(firing: readonly Alert[], now: Instant): readonly Alert[] {
+    const text = this.#entry.data?.tocsinIncomplete
+    if (typeof text !== 'string' || !this.has('firing') || !isImported(this.#entry)) return firing
+    const names = new Set(text.split('\n'))
+    // A client that sends an end but no start gives its alert a start in the future.
+    return firing.filter(
+      ({ labels, startsAt }) =>
+        (this.at < startsAt.at && startsAt.at <= now) ||
+        !(names.has(anyName) || names.has(shortName(labels.get(alertNameLabel)))),
+    )
   }
 
   /** Whether an alert is listed as firing, but is marked as having resolved since: see withheld-resolutions.ts. */
@@ -402,6 +420,16 @@ export function withIncluded(data: DeliveryData | undefined, alerts: Iterable<Al
  */
 export function withRefusal(data: DeliveryData | undefined, refusal: string): DeliveryData {
   return { ...data, tocsinRefusal: refusal.slice(0, 300) }
+}
+
+/** Returns an entry that lists only some of its firing alerts. One with Alertmanager's hashes stays as it is. */
+export function withOnlyFiring(entry: LogEntry, isKept: (fingerprint: string) => boolean): LogEntry {
+  return isImported(entry) ? entry : { ...entry, firing: entry.firing.filter(isKept) }
+}
+
+/** Returns the data of an entry whose sender has had no room for some alerts of these names. */
+export function withIncomplete(data: DeliveryData | undefined, names: ReadonlySet<string>): DeliveryData {
+  return { ...data, tocsinIncomplete: Array.from(names, shortName).join('\n') }
 }
 
 /** Returns the data of an entry whose message has reported only these of its resolved alerts. */

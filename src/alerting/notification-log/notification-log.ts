@@ -8,9 +8,9 @@ import type { DeliveryData } from '../../model/notification.ts'
 import { type Duration, hour, type Instant, millisecond, minute, second } from '../../model/time/instant.ts'
 import { type Clock, withTimeout } from '../../platform/event-loop/clock.ts'
 import { rowSegments } from '../../platform/storage/row-segments.ts'
-import type { Storage } from '../../platform/storage/storage.ts'
+import type { RowMeter, Storage } from '../../platform/storage/storage.ts'
 import { StorageError } from '../../platform/storage/storage-error.ts'
-import { WriteBehindTable } from '../../platform/storage/write-behind-table.ts'
+import { type Reloadable, WriteBehindTable } from '../../platform/storage/write-behind-table.ts'
 import { expiryOf } from './entry-expiry.ts'
 import { LastNotification } from './last-notification.ts'
 import { entryFormat, entryKey, entryVersion, type LogEntry } from './log-entry.ts'
@@ -58,6 +58,12 @@ export interface NotificationLogOptions {
   readonly retention: Duration
   /** The name of this instance in its cluster. The other instances receive it with each entry. */
   readonly member?: string | undefined
+  readonly meter?: LogMeter | undefined
+}
+
+export interface LogMeter extends RowMeter<LogEntry> {
+  /** Whether there is room for an entry of another instance that this one does not have. */
+  admits(entry: LogEntry): boolean
 }
 
 export class NotificationLog implements AsyncDisposable {
@@ -65,6 +71,7 @@ export class NotificationLog implements AsyncDisposable {
   readonly #bus: EventBus
   readonly #retention: Duration
   readonly #member: string | undefined
+  readonly #meter: LogMeter | undefined
   readonly #entries: WriteBehindTable<LogEntry>
   /** The destinations of the entries on indirect paths: by the key of the group, and by that of the entry. */
   readonly #indirect = new Map<string, Map<string, Destination>>()
@@ -73,11 +80,12 @@ export class NotificationLog implements AsyncDisposable {
   #isNeeded: (entry: LogEntry) => boolean = () => false
 
   /** Reads the existing entries from the storage. */
-  constructor({ clock, bus, storage, retention, member }: NotificationLogOptions) {
+  constructor({ clock, bus, storage, retention, member, meter }: NotificationLogOptions) {
     this.#clock = clock
     this.#bus = bus
     this.#retention = retention
     this.#member = member
+    this.#meter = meter
     this.#entries = new WriteBehindTable({
       clock,
       storage,
@@ -85,8 +93,20 @@ export class NotificationLog implements AsyncDisposable {
       format: rowSegments(entryFormat),
       delay: writeDelay,
       isNewer: (found, known) => known === undefined || known.at < found.at,
+      meter: {
+        mustStop: () => meter?.mustStop() === true,
+        count: (entry, previous) => {
+          if (entry && !previous) this.#index(entry)
+          if (previous && !entry) this.#unindex(previous)
+          meter?.count(entry, previous)
+        },
+      },
     })
-    for (const entry of this.#entries.values()) this.#index(entry)
+  }
+
+  /** For a start whose data does not fit into memory. */
+  get table(): Reloadable<LogEntry> {
+    return this.#entries
   }
 
   get size(): number {
@@ -138,7 +158,7 @@ export class NotificationLog implements AsyncDisposable {
    */
   async record(delivered: Delivered): Promise<void> {
     const entry = this.#entryFor(delivered)
-    this.#set(entry)
+    this.#entries.set(entry)
     this.#listener(entry.key)
     await withTimeout(maxWriteTime, this.#flush(), this.#clock)
   }
@@ -151,14 +171,19 @@ export class NotificationLog implements AsyncDisposable {
     const entry = this.#entries.get(key)
     const now = this.#clock.now()
     if (entry === undefined || entry.expiresAt > now + this.#retention / 2) return false
-    this.#set({ ...entry, expiresAt: now + this.#retention })
+    this.#entries.set({ ...entry, expiresAt: now + this.#retention })
     this.#listener(key)
     return true
   }
 
   /** Adds an entry that `gc` has deleted. The other instances do not get it, because it has expired. */
   restore(entry: LogEntry): void {
-    this.#set(entry)
+    this.#entries.set(entry)
+  }
+
+  /** Deletes an entry before it expires, to free its memory. */
+  forget({ key }: LogEntry): void {
+    this.#entries.delete(key)
   }
 
   /** Has `gc` retain the entries for which `isNeeded` returns true. It is asked only about those that expire soon. */
@@ -173,7 +198,7 @@ export class NotificationLog implements AsyncDisposable {
   async correct(key: string, changes: Partial<LogEntry>): Promise<void> {
     const entry = this.#entries.get(key)
     if (entry === undefined) return
-    this.#set({ ...entry, ...changes, at: entry.at + 1, version: entryVersion(entry) + 1 })
+    this.#entries.set({ ...entry, ...changes, at: entry.at + 1, version: entryVersion(entry) + 1 })
     this.#listener(entry.key)
     await this.#flush()
   }
@@ -187,7 +212,7 @@ export class NotificationLog implements AsyncDisposable {
     if (entry === undefined) return
     const others = entry.maybeResolved?.filter((each) => !fingerprints.has(each)) ?? []
     const all = isListed ? [...others, ...fingerprints] : others
-    this.#set({ ...entry, maybeResolved: all.length > 0 ? all : undefined })
+    this.#entries.set({ ...entry, maybeResolved: all.length > 0 ? all : undefined })
     void this.#flush()
   }
 
@@ -221,11 +246,12 @@ export class NotificationLog implements AsyncDisposable {
       const known = this.#entries.get(entry.key)
       // The sender has renewed the same entry. This copy must last as long, and so must whatever replaces it.
       if (known && entryVersion(known) === entryVersion(entry) && known.expiresAt < entry.expiresAt)
-        this.#set({ ...known, expiresAt: entry.expiresAt })
+        this.#entries.set({ ...known, expiresAt: entry.expiresAt })
     }
     const newer = received.filter((entry) => {
       const known = this.#entries.get(entry.key)
-      return entry.expiresAt > now && (known === undefined || entryVersion(known) < entryVersion(entry))
+      if (entry.expiresAt <= now) return false
+      return known === undefined ? this.#meter?.admits(entry) !== false : entryVersion(known) < entryVersion(entry)
     })
     for (const entry of newer) {
       // After a restart, a time far in the future would prevent repeated notifications until then.
@@ -233,7 +259,7 @@ export class NotificationLog implements AsyncDisposable {
       const known = this.#entries.get(entry.key)
       const replaced = known && (known.receivedAt ?? known.sender) !== undefined && { replacedFiring: known.firing }
       const received = { ...entry, ...times, ...replaced, receivedAt: now }
-      this.#set(received)
+      this.#entries.set(received)
       for (const listener of this.#mergeListeners) listener(received, known)
     }
     return newer
@@ -245,7 +271,7 @@ export class NotificationLog implements AsyncDisposable {
    */
   async importEntries(entries: readonly LogEntry[]): Promise<number> {
     const missing = entries.filter(({ key, at }) => at > (this.#entries.get(key)?.at ?? Number.NEGATIVE_INFINITY))
-    for (const entry of missing) this.#set(entry)
+    for (const entry of missing) this.#entries.set(entry)
     await this.#entries.flush()
     return missing.length
   }
@@ -256,7 +282,7 @@ export class NotificationLog implements AsyncDisposable {
    */
   clockStepped(by: Duration): void {
     for (const { flushedAt: _, ...entry } of this.#entries.values()) {
-      this.#set({ ...entry, at: entry.at + by, expiresAt: entry.expiresAt + by })
+      this.#entries.set({ ...entry, at: entry.at + by, expiresAt: entry.expiresAt + by })
     }
   }
 
@@ -268,7 +294,7 @@ export class NotificationLog implements AsyncDisposable {
       if (entry.expiresAt > now + renewalMargin) continue
       if (this.#isNeeded(entry)) this.retain(entry.key)
       else if (entry.expiresAt <= now) {
-        this.#delete(entry)
+        this.forget(entry)
         removed++
       }
     }
@@ -283,22 +309,16 @@ export class NotificationLog implements AsyncDisposable {
     await this.#entries[Symbol.asyncDispose]()
   }
 
-  #set(entry: LogEntry): void {
-    if (!this.#entries.has(entry.key)) this.#index(entry)
-    this.#entries.set(entry)
-  }
-
   #index({ key, groupKey, receiver }: LogEntry): void {
     const path = pathOfKey(groupKey)
     if (!isIndirect(path)) return
     this.#indirect.set(path.group, (this.#indirect.get(path.group) ?? new Map()).set(key, { path, receiver }))
   }
 
-  #delete({ key, groupKey }: LogEntry): void {
+  #unindex({ key, groupKey }: LogEntry): void {
     const { group } = pathOfKey(groupKey)
     const destinations = this.#indirect.get(group)
     if (destinations?.delete(key) && destinations.size === 0) this.#indirect.delete(group)
-    this.#entries.delete(key)
   }
 
   /**

@@ -1,4 +1,5 @@
-// The limits of --silences.max-silences and --silences.max-silence-size-bytes, with Alertmanager's messages.
+// The limits of --silences.max-silences and --silences.max-silence-size-bytes, with Alertmanager's messages, and the
+// limit of the memory.
 
 import type { Silence } from '../../model/silence.ts'
 import type { Duration } from '../../model/time/instant.ts'
@@ -11,6 +12,14 @@ export interface SilenceLimits {
   readonly maxSilences: number
   /** The maximum size of a silence in bytes, as silence-size.ts calculates it. */
   readonly maxSilenceSizeBytes: number
+}
+
+/** Keeps count of the memory that silences take. */
+export interface SilenceMeter {
+  /** See `RowMeter.count`. */
+  count(silence: Silence | undefined, previous: Silence | undefined): void
+  /** Returns why there is no room for a silence, which may replace `previous`. Undefined if there is. */
+  refuses(silence: Silence, previous: Silence | undefined, countOfAuthor: () => number): string | undefined
 }
 
 /** Refuses a new silence if there is no room for it beside `count` others. */
@@ -30,6 +39,7 @@ export function checkSize(
   return invalid(`silence exceeded maximum size: ${size} bytes (limit: ${limits.maxSilenceSizeBytes} bytes)`)
 }
 
-function invalid(message: string): SilenceRefusal {
+/** Returns the refusal with this message. */
+export function invalid(message: string): SilenceRefusal {
   return { ok: false, code: 'invalid', message }
 }

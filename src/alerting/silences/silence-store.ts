@@ -21,7 +21,7 @@ import { StorageError } from '../../platform/storage/storage-error.ts'
 import { computeSlowMatches } from './compute-slow-matches.ts'
 import type { Admission, SetResult, SilenceRefusal, WriteContext, Written } from './silence-change.ts'
 import { SilenceIndex } from './silence-index.ts'
-import { checkCount, checkSize, type SilenceLimits } from './silence-limits.ts'
+import { checkCount, checkSize, invalid, type SilenceLimits, type SilenceMeter } from './silence-limits.ts'
 import { decodeSilence, encodeSilence, type SilenceRow, silenceRow, withLatestExpiry } from './silence-row.ts'
 import {
   canUpdate,
@@ -45,6 +45,8 @@ export interface SilenceStoreOptions {
   readonly bus: EventBus
   readonly storage: Storage
   readonly limits: SilenceLimits
+  /** Without it, memory is not limited. */
+  readonly meter?: SilenceMeter | undefined
   /** How long an expired silence is retained. */
   readonly retention: Duration
   /** The matcher mode, which determines the label names that a matcher may have. */
@@ -92,7 +94,7 @@ export class SilenceStore {
       encode: encodeSilence,
       reconcile: (found) => this.#reconcile(found),
     })
-    for (const row of this.#table.all()) this.#rows.set(row.key, row)
+    for (const row of this.#table.each()) this.#put(row)
     this.#tombstones = new SilenceTombstones(options.storage)
     this.#index = new SilenceIndex(() => this.#silences(), options.clock)
   }
@@ -333,6 +335,7 @@ export class SilenceStore {
     })
     const removed = refusal === undefined ? ids : []
     for (const id of removed) {
+      this.#options.meter?.count(undefined, this.get(id))
       this.#rows.delete(id)
       this.#index.delete(id)
       bus.emit({ type: 'silence removed', id })
@@ -402,7 +405,7 @@ export class SilenceStore {
       startsAt: draft.startsAt,
       annotations: withScheduleOf(previous, draft.annotations),
     }
-    const refusal = checkSize(silence, this.#options) ?? (await this.#persist([silence]))
+    const refusal = this.#checkRoom(silence, previous) ?? (await this.#persist([silence]))
     if (refusal !== undefined) return refusal
     this.#options.bus.emit({ type: 'silence set', silence, previous, ...by })
     return { ok: true, silence, isChanged: true }
@@ -415,7 +418,7 @@ export class SilenceStore {
   ): Promise<Written | SilenceRefusal> {
     const { limits, bus } = this.#options
     const count = this.#rows.size + this.#pendingCreations
-    const excess = checkCount(count, limits) ?? checkSize(silence, this.#options)
+    const excess = checkCount(count, limits) ?? this.#checkRoom(silence, undefined)
     if (excess !== undefined) return excess
     const expired = replaced && expireSilence(replaced, now)
     this.#pendingCreations++
@@ -426,6 +429,13 @@ export class SilenceStore {
     if (expired !== undefined) bus.emit({ type: 'silence expired', silence: expired, ...by })
     bus.emit({ type: 'silence set', silence, previous: undefined, ...(expired && replaced && { replaced }), ...by })
     return { ok: true, silence, isChanged: true }
+  }
+
+  #checkRoom(silence: Silence, previous: Silence | undefined): SilenceRefusal | undefined {
+    const countOfAuthor = (): number =>
+      this.#silences().reduce((count, { createdBy }) => count + Number(createdBy === silence.createdBy), 0)
+    const reason = this.#options.meter?.refuses(silence, previous, countOfAuthor)
+    return checkSize(silence, this.#options) ?? (reason === undefined ? undefined : invalid(reason))
   }
 
   /** Writes either all of the silences or none. Makes them visible after the write. */
@@ -452,8 +462,13 @@ export class SilenceStore {
   }
 
   #show(row: SilenceRow): void {
-    this.#rows.set(row.key, row)
+    this.#put(row)
     this.#index.set(row.silence)
+  }
+
+  #put(row: SilenceRow): void {
+    this.#options.meter?.count(row.silence, this.get(row.key))
+    this.#rows.set(row.key, row)
   }
 
   *#silences(): Generator<Silence> {

@@ -261,8 +261,14 @@ function logStorage({ logger }: LogListenerOptions): Listeners {
       logger.warn('Other users may read stored data, and Tocsin cannot change that: run chmod o= on these files', {
         files: files.join(' '),
       }),
-    'storage quarantined': ({ file, to, error, recoveredRows, uncertainRows }) =>
-      logger.error('Damaged data quarantined', { file, to, err: error, recoveredRows, uncertainRows }),
+    'storage quarantined': ({ file, to, error, isTooLarge, recoveredRows, uncertainRows }) =>
+      logger.error(isTooLarge ? 'Not all stored alerts were loaded' : 'Damaged data quarantined', {
+        file,
+        to,
+        err: error,
+        recoveredRows,
+        uncertainRows,
+      }),
     'quarantined file deleted': ({ file, bytes }) => logger.info('Old quarantined file deleted', { file, bytes }),
     'state maintained': ({ of, took, removed, error }) => {
       if (error !== undefined) logger.error('Garbage collection failed', { of, err: error })

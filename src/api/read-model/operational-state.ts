@@ -24,6 +24,7 @@ export interface QuarantinedData {
   readonly to: string
   readonly count: number
   readonly error: string
+  readonly isTooLarge?: true
   /** How many rows of a damaged file were recovered. */
   readonly recoveredRows?: number
   /** Lists the recovered rows that are uncertain: each may be outdated, or may already have been deleted. */

@@ -33,6 +33,9 @@ export const reservedMemory = 128 * 2 ** 20
  */
 const minMemoryPerAlert = 8192
 
+/** The caches are not counted by the capacity, so they need a share of it that the alerts have left free. */
+const maxCapacityShare = 0.6
+
 export class ReadModel implements Disposable {
   readonly #sources: AlertSources
   #caches: ReadModelCaches | undefined
@@ -42,6 +45,8 @@ export class ReadModel implements Disposable {
 
   constructor(sources: AlertSources) {
     this.#sources = sources
+    // While memory is short, this event comes every few seconds.
+    sources.bus.on('problems changed', () => this.#cachesAlerts && !this.#hasRoomForCaches() && this.#evict())
   }
 
   /**
@@ -94,14 +99,20 @@ export class ReadModel implements Disposable {
   }
 
   #touchCaches(): ReadModelCaches {
-    const { clock, alerts, memoryLimit = Number.POSITIVE_INFINITY } = this.#sources
-    const cachesAlerts = reservedMemory + alerts.size * minMemoryPerAlert <= memoryLimit
+    const { clock } = this.#sources
+    const cachesAlerts = this.#hasRoomForCaches()
     if (cachesAlerts !== this.#cachesAlerts) this.#evict()
     this.#cachesAlerts = cachesAlerts
     this.#lastRead = clock.now()
     this.#caches ??= createCaches(this.#sources, cachesAlerts)
     this.#evictionTimer ??= this.#evictAt(this.#lastRead + idleTimeout)
     return this.#caches
+  }
+
+  #hasRoomForCaches(): boolean {
+    const { alerts, capacity, memoryLimit = Number.POSITIVE_INFINITY } = this.#sources
+    if (capacity !== undefined && capacity.share > maxCapacityShare) return false
+    return reservedMemory + alerts.size * minMemoryPerAlert <= memoryLimit
   }
 
   #evictAt(when: Instant): Timer {

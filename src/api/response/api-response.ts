@@ -29,7 +29,7 @@ export function jsonResponse(value: unknown, status = 200): ApiResponse {
 
 /** An error in the format of Alertmanager's handlers: the body is a JSON string. */
 export function errorResponse(
-  status: 400 | 403 | 404 | 409 | 412 | 421 | 500 | 503 | 507,
+  status: 400 | 403 | 404 | 409 | 412 | 421 | 429 | 500 | 503 | 507,
   message: string,
 ): ApiResponse {
   return jsonResponse(message, status)

@@ -9,6 +9,7 @@ export const WireQuarantinedData = w.component('QuarantinedData', undefined, {
   to: w.text,
   count: w.number,
   error: w.about(w.text, 'The error that caused the latest quarantine.'),
+  isTooLarge: w.optional(w.boolean, 'Present if the file is not damaged, but has more alerts than fit into memory.'),
   recoveredRows: w.optional(w.number, 'How many rows of a damaged file were recovered. Absent when only rows were quarantined.'),
   uncertainRows: w.optional(w.text, 'Describes the recovered rows that may be outdated, or may have been deleted before the damage.'),
 })

@@ -14,7 +14,7 @@ import { bodyValidator, jsonBody, queryValidator, readBody } from './read-reques
 import { acceptsGzip, type TocsinRequest, type TocsinResponse, type TocsinRoute } from './tocsin-route.ts'
 
 interface TocsinApiOptions {
-  readonly deps: Pick<ApiDeps, 'clock' | 'options'>
+  readonly deps: Pick<ApiDeps, 'clock' | 'options' | 'freeMemory'>
   readonly routes: readonly TocsinRoute[]
 }
 

@@ -12,8 +12,12 @@ const maxSmallBody = 1_048_576
 /** In bytes, for all small bodies together. */
 const memoryForSmallBodies = 16 * maxSmallBody
 
+/** Parsing a body takes about this many times its size. */
+const parsingFactor = 2.5
+
 export class BodyReader {
   readonly #maxSize: number
+  readonly #freeMemory: () => number
   /** Bodies that are announced as small. They never wait for others. */
   readonly #small: BodyMemory
   /** Bodies of unknown size, until they are larger than `maxSmallBody`. */
@@ -21,7 +25,8 @@ export class BodyReader {
   /** All other bodies, which are read one after another. */
   readonly #large: BodyMemory
 
-  constructor({ clock, options }: Pick<ApiDeps, 'clock' | 'options'>) {
+  constructor({ clock, options, freeMemory }: Pick<ApiDeps, 'clock' | 'options' | 'freeMemory'>) {
+    this.#freeMemory = freeMemory ?? (() => Number.POSITIVE_INFINITY)
     this.#maxSize = options.maxBodySize
     this.#small = new BodyMemory(clock, memoryForSmallBodies)
     this.#unannounced = new BodyMemory(clock, memoryForSmallBodies)
@@ -56,6 +61,8 @@ export class BodyReader {
       }
       memory.add(source, part.length)
       buffer.add(part)
+      const isNextMebibyte = buffer.size > maxSmallBody && buffer.size % maxSmallBody < part.length
+      if (isNextMebibyte && parsingFactor * buffer.size > this.#freeMemory()) stop(noMemory)
       if (memory === this.#unannounced && buffer.size > maxSmallBody) {
         // The beginning stays in the memory for unannounced bodies, so however many of them become large, they take no
         // more than that.
@@ -90,6 +97,11 @@ export class BodyReader {
 const closesConnection = { connection: 'close' }
 
 const tooLarge = problemResponse(413, 'the request body is larger than --web.max-body-size allows', closesConnection)
+const noMemory = problemResponse(
+  503,
+  'there is not enough free memory for such a large request: send smaller ones',
+  closesConnection,
+)
 const tooSlow = problemResponse(503, 'the request body took too long while others waited', {
   ...closesConnection,
   'retry-after': '5',

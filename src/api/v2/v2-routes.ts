@@ -64,13 +64,18 @@ export function v2Routes(context: ApiContext): readonly V2Route[] {
       summary: 'Post alerts. Posting an alert again keeps it firing; an `endsAt` in the past resolves it',
       body: w.list(WirePostableAlert),
       responses: {
-        200: { description: 'All alerts were accepted, and are on disk' },
+        200: {
+          description: 'The alerts are on disk, except those that a limit has refused and that Prometheus resends',
+        },
         400: {
           description:
             'With a JSON string: some alerts are invalid; the others were accepted. With a Problem: the body is not JSON, or a value has the wrong type; no alert was accepted',
           schema: messageOrProblem,
         },
         422: missingField,
+        429: refusal(
+          'There was no memory for the named alerts, which have no `endsAt` or no `generatorURL`. The others were accepted',
+        ),
         500: storageFailure,
       },
       handle: (request) => postAlerts.handle(request),

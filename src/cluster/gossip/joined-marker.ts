@@ -11,17 +11,25 @@ export class JoinedMarker {
   /** Whether an earlier process has left the marker. */
   readonly wasSet: boolean
   readonly #table: Table<Row>
+  #rows: readonly Row[]
 
   constructor(storage: Storage) {
-    this.#table = storage.table<Row>('cluster_marker', { survives: 'process crash', decode: (row) => row as Row })
-    this.wasSet = this.#table.all().length > 0
+    this.#table = storage.table<Row>('cluster_marker', {
+      survives: 'process crash',
+      decode: (row) => row as Row,
+      reconcile: () => this.#rows,
+    })
+    this.#rows = this.#table.all()
+    this.wasSet = this.#rows.length > 0
   }
 
   set(now: Instant): void {
-    this.#table.put([{ key, updatedAt: now, expiresAt: Number.MAX_SAFE_INTEGER }]).catch(ignoreStorageError)
+    this.#rows = [{ key, updatedAt: now, expiresAt: Number.MAX_SAFE_INTEGER }]
+    this.#table.put(this.#rows).catch(ignoreStorageError)
   }
 
   remove(): void {
+    this.#rows = []
     this.#table.remove([key]).catch(ignoreStorageError)
   }
 }

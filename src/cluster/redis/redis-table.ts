@@ -104,13 +104,15 @@ export class RedisTable {
       const needed = new Set<string>()
       const expired = new Map<string, StoredVersion>()
       for (const [key, row] of versions) {
-        stored.set(key, row.version)
+        // The database may have far more rows than this member has room for.
+        if (table.find(key) !== undefined) stored.set(key, row.version)
         // If the stored version is corrupt, `expiresAt` is NaN. The row then counts as expired, too.
         if (!(row.expiresAt > now)) expired.set(key, row)
         else if (table.needs(key, row.version)) needed.add(key)
         if (budget.countItem()) await budget.yield()
       }
       await this.#read(needed)
+      for (const [key, { version }] of versions) if (needed.has(key) && table.find(key)) stored.set(key, version)
       if (expired.size > 0) await database.delete(table.kind, expired)
     }
     for (const key of [...table.keys()]) {

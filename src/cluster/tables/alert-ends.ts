@@ -59,6 +59,8 @@ export interface AlertEndsOptions {
   readonly groupsWithKey: (key: string) => readonly Pick<Group, 'alerts'>[]
   /** Whether the flags name other instances. Otherwise, nothing is remembered until one has joined. */
   readonly hasOthers: boolean
+  /** Whether there is memory for the record of this alert's end. True by default. */
+  readonly hasRoom?: (fingerprint: string) => boolean
 }
 
 export class AlertEnds {
@@ -155,7 +157,7 @@ export class AlertEnds {
       const known = this.#ends.get(labels.fingerprint)
       if (known !== undefined && known.at >= updatedAt.at) continue
       const at = Math.min(updatedAt.at + maxDeliveryGap, endsAt.at)
-      void this.#ends.set(labels.fingerprint, { at, endsAt: endsAt.at }, { expiresAt: at + (known ? maxAge : day) })
+      this.#set(labels.fingerprint, { at, endsAt: endsAt.at, expiresAt: at + (known ? maxAge : day) })
     }
   }
 
@@ -194,11 +196,15 @@ export class AlertEnds {
   async #write(): Promise<void> {
     const budget = this.#options.scheduler.startJob()
     await budget.yield()
-    for (const [fingerprint, { expiresAt, ...end }] of this.#unwritten) {
+    for (const [fingerprint, end] of this.#unwritten) {
       this.#unwritten.delete(fingerprint)
-      void this.#ends.set(fingerprint, end, { expiresAt })
+      this.#set(fingerprint, end)
       if (budget.countItem()) await budget.yield()
     }
+  }
+
+  #set(fingerprint: string, { expiresAt, ...end }: AlertEnd & { readonly expiresAt: Instant }): void {
+    if (this.#options.hasRoom?.(fingerprint) !== false) void this.#ends.set(fingerprint, end, { expiresAt })
   }
 }
 

@@ -8,6 +8,7 @@ import { type Alert, type Extension, isResolvedAt, isTimedOutAt } from '../../mo
 import type { EventBus } from '../../model/events/event-bus.ts'
 import { asPosted, isUnconfirmed } from '../../model/extension.ts'
 import { LabelSetParser } from '../../model/labels/label-set-parser.ts'
+import { StringInterner } from '../../model/labels/string-interner.ts'
 import { type Duration, hour, type Instant, millisecond } from '../../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../../model/time/timestamp.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
@@ -49,6 +50,7 @@ export class SharedAlerts implements SharedTable {
   readonly kind = 'alerts'
   readonly #options: SharedAlertsOptions
   readonly #parser = new LabelSetParser()
+  readonly #urls = new StringInterner()
   /** The fingerprints of changed alerts that are still to be announced. */
   readonly #changed = new Set<string>()
   readonly #startedAt: Instant
@@ -126,7 +128,7 @@ export class SharedAlerts implements SharedTable {
     const stored = alerts.put(newer, 'other instance')
     this.#isMerging = false
     await stored
-    return newer.map(({ labels }) => labels.fingerprint)
+    return newer.flatMap(({ labels: { fingerprint } }) => (alerts.find(fingerprint) ? fingerprint : []))
   }
 
   subscribe(listener: (keys: readonly string[]) => void): () => void {
@@ -181,13 +183,13 @@ export class SharedAlerts implements SharedTable {
       throw new Error('an alert with an invalid time')
     return {
       labels: this.#parser.intern(labels),
-      annotations,
+      annotations: this.#parser.intern(annotations),
       startsAt,
       endsAt,
       // If the other instance's clock is ahead, this time is in the future. The alert would then win over all updates
       // before that time.
       updatedAt: updatedAt.at > now ? timestampOf(now) : updatedAt,
-      generatorURL: stored.url,
+      generatorURL: this.#urls.intern(stored.url),
       timeout: stored.timeout === true,
       ...(stored.extension && { extension: v.parse(storedExtension, stored.extension) }),
     }

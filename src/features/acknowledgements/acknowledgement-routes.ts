@@ -4,6 +4,8 @@ import type {
   AcknowledgementInput,
   AcknowledgementStore,
 } from '../../alerting/acknowledgements/acknowledgement-store.ts'
+import { recordCost } from '../../alerting/capacity/costs.ts'
+import type { ApiDeps } from '../../api/api-deps.ts'
 import { invalidRequest, refusal } from '../../api/api-route.ts'
 import { checkBounds } from '../../api/identity/alert-bounds.ts'
 import { emptyResponse, errorResponse } from '../../api/response/api-response.ts'
@@ -21,7 +23,7 @@ import type { Services } from '../feature.ts'
 import { parseAcknowledgement } from './posted-acknowledgement.ts'
 import { WireAcknowledgement, WirePostableAcknowledgement } from './schema.ts'
 
-interface Needs extends Pick<Services, 'clock' | 'scheduler' | 'alerts'> {
+interface Needs extends Pick<Services, 'clock' | 'scheduler' | 'alerts'>, Pick<ApiDeps, 'capacity'> {
   /** See `Config.acknowledgementDuration`. */
   defaultDuration(): Duration | undefined
   /** Notifies receivers that alerts were acknowledged. Never rejects. */
@@ -32,7 +34,7 @@ const badVersion = `${versionHeader} must be a time such as 2026-01-31T12:00:00Z
 
 export function acknowledgementRoutes(
   store: AcknowledgementStore,
-  { clock, scheduler, alerts, defaultDuration, announce }: Needs,
+  { clock, scheduler, alerts, capacity, defaultDuration, announce }: Needs,
 ): readonly TocsinRoute[] {
   const refusals = {
     400: invalidRequest,
@@ -100,6 +102,15 @@ export function acknowledgementRoutes(
           (stored) =>
             stored.createdAt > basedOn && (stored.createdBy !== createdBy || !['', comment].includes(stored.comment)),
         )
+        const added = changed.filter(({ labels }) => store.find(labels.fingerprint) === undefined).length
+        const noRoom = capacity?.refusesToEnter(
+          added * recordCost({ key: '', json: JSON.stringify(input.value) }),
+          () =>
+            store
+              .list()
+              .reduce((count, { acknowledgement }) => count + Number(acknowledgement.createdBy === createdBy), 0),
+        )
+        if (noRoom !== undefined) return errorResponse(400, noRoom)
         // A change of only the end is not announced, nor is the removal of a note.
         const taken = changed.filter(({ labels }) => {
           const before = store.find(labels.fingerprint)

@@ -9,7 +9,7 @@ import { acknowledgementRoutes, wireAcknowledgement } from './acknowledgement-ro
 import { receiversToNotify } from './receivers-to-notify.ts'
 import { WireAcknowledgementDefaults, WireExplainedAcknowledgement } from './schema.ts'
 
-type Needs = Pick<Services, 'clock' | 'logger' | 'scheduler' | 'alerts' | 'coordinator'>
+type Needs = Pick<Services, 'clock' | 'logger' | 'scheduler' | 'alerts' | 'capacity' | 'coordinator'>
 
 export function acknowledgementsFeature(needs: Needs): Contribution {
   const { logger, coordinator } = needs

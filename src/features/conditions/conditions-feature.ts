@@ -5,16 +5,18 @@ import { type ConditionName, conditions, type Problems } from '../../model/condi
 import type { TocsinEvent } from '../../model/events/event.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import type { Timer } from '../../platform/event-loop/clock.ts'
-import { gauge } from '../../platform/telemetry/instruments.ts'
+import { gauge, readCounter } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { failingReceivers } from './failing-receivers.ts'
 import { findProblems, type ProblemSources } from './find-problems.ts'
 import { RecentBugs } from './recent-bugs.ts'
 import { WireProblems } from './schema.ts'
+import { Shortage } from './shortage.ts'
 
 /** After one of these events, a condition may have begun or ended. */
 const causes = [
   'problems changed',
+  'alerts refused',
   'config loaded',
   'config refused',
   'kubernetes state changed',
@@ -49,10 +51,21 @@ const loggedElsewhere: readonly ConditionName[] = [
 
 const names = Object.keys(conditions) as ConditionName[]
 
-export function conditionsFeature(needs: ProblemSources & Pick<Services, 'bus' | 'logger'>): Contribution {
-  const { clock, bus, logger } = needs
+export function conditionsFeature(
+  needs: ProblemSources & Pick<Services, 'bus' | 'logger' | 'alerts' | 'capacity'>,
+): Contribution {
+  const { clock, bus, logger, capacity } = needs
   const bugs = new RecentBugs(needs)
-  const findAll = (): Problems => ({ ...findProblems(needs), TocsinInternalErrors: bugs.latest })
+  const shortage = new Shortage(needs)
+  const findAll = (): Problems => ({
+    ...findProblems(needs),
+    ...shortage.problems(),
+    TocsinInternalErrors: bugs.latest,
+  })
+  const alertOf = (rule: ConditionName): { readonly alert?: string } => {
+    const alert = rule === 'TocsinAlertFlood' || rule === 'TocsinNearCapacity' ? shortage.alert : undefined
+    return alert ? { alert } : {}
+  }
   let logged = new Set<ConditionName>()
   let timer: Timer | undefined
   let isRunning = false
@@ -62,7 +75,7 @@ export function conditionsFeature(needs: ProblemSources & Pick<Services, 'bus' |
     return names.flatMap((rule) => {
       const { severity, summary, advice } = conditions[rule]
       const detail = found[rule]
-      return detail === undefined ? [] : { rule, severity, summary, advice, detail }
+      return detail === undefined ? [] : { rule, severity, summary, advice, detail, ...alertOf(rule) }
     })
   }
 
@@ -75,7 +88,8 @@ export function conditionsFeature(needs: ProblemSources & Pick<Services, 'bus' |
         logger.log(level, summary, { rule, detail, advice })
       }
     const now = new Set(problems.map(({ rule }) => rule))
-    for (const rule of logged.difference(now)) logger.info('A problem has ended', { rule })
+    for (const rule of logged.difference(now))
+      if (rule !== 'TocsinNearCapacity' || !now.has('TocsinAlertFlood')) logger.info('A problem has ended', { rule })
     logged = now
   }
 
@@ -89,13 +103,27 @@ export function conditionsFeature(needs: ProblemSources & Pick<Services, 'bus' |
     metrics: [
       gauge({
         name: 'tocsin_problem',
-        help: 'Whether this replica has the problem for which the shipped rule of this name exists.',
+        help: 'Whether this replica has the problem for which the shipped rule of this name exists. If memory is short, the label alert has the name that takes the most.',
         read() {
           const found = findAll()
-          return names.map((rule) => ({ labels: { rule }, value: Number(found[rule] !== undefined) }))
+          return names.map((rule) =>
+            found[rule] === undefined
+              ? { labels: { rule }, value: 0 }
+              : { labels: { ...alertOf(rule), rule }, value: 1 },
+          )
         },
       }),
       failingReceivers(needs),
+      gauge({
+        name: 'tocsin_capacity_used_ratio',
+        help: 'The share of the memory for alerts and silences that is taken. A flood is refused from about 0.87.',
+        read: () => capacity.share,
+      }),
+      readCounter({
+        name: 'tocsin_alerts_refused_total',
+        help: 'Received alerts for which there was no memory, including resends and copies from other replicas.',
+        read: () => capacity.refusals.count,
+      }),
     ],
     operation: { fields: WireProblems.entries, read: () => ({ problems: current() }) },
     start() {

@@ -13,6 +13,7 @@ export const WireProblems = w.object({
         summary: w.text,
         advice: w.about(w.text, 'What to do.'),
         detail: w.about(w.text, 'What is affected, or the error.'),
+        alert: w.optional(w.text, 'If memory is short: the name of the alert that takes the most.'),
       }),
     ),
     'The ways in which this server is broken at the moment.',

@@ -49,6 +49,8 @@ export class DeferredMails {
   readonly #options: DeferredMailsOptions
   readonly #table: Table<WaitingMail>
   /** Each mail, with what ends its current wait or delivery. */
+  /** The mails of an earlier process, until `start`. */
+  readonly #stored: WaitingMail[]
   readonly #waiting = new Map<string, { readonly mail: WaitingMail; timer: Timer }>()
   #isRunning = false
 
@@ -58,7 +60,9 @@ export class DeferredMails {
       survives: 'process crash',
       encode: (mail) => ({ ...mail, letter: letterFormat.encode(mail.letter) }),
       decode: decodeWaitingMail,
+      reconcile: () => [...this.#stored, ...Array.from(this.#waiting.values(), ({ mail }) => mail)],
     })
+    this.#stored = [...this.#table.each()]
     options.bus.listen({
       'notification sent': (event) => this.#sent(event),
       'remainder sent': (event) => this.#sent(event),
@@ -68,7 +72,7 @@ export class DeferredMails {
   /** Goes on with the mails of an earlier process. Call this when the first configuration is in force. */
   start(): void {
     this.#isRunning = true
-    for (const mail of this.#table.all()) this.#wait(mail, second)
+    for (const mail of this.#stored.splice(0)) this.#wait(mail, second)
   }
 
   /** The stored mails wait for the next start. */

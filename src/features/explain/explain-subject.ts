@@ -11,6 +11,7 @@ import { explainLive, unlessUnavailable } from './explain-live.ts'
 import { explainPast } from './explain-past.ts'
 import { alertSentences, outcomeText } from './explanation-text.ts'
 import { type AlertFacts, defined, type Outcome } from './outcome.ts'
+import { refusalSentences } from './refused-alert.ts'
 import type { WireExplanation, WireOutcome } from './schema.ts'
 
 /** How many entries of the history an explanation contains. */
@@ -49,13 +50,14 @@ export async function explainSubject(
       text: outcomeText(outcome, { at: isoTime(subject.at), file: routing.config?.file }),
     }),
   )
-  const notes = additions.flatMap(({ sentences }) => sentences)
+  const refusals = facts.state === 'firing' ? [] : await refusalSentences(deps, subject)
+  const notes = [...refusals, ...additions.flatMap(({ sentences }) => sentences)]
   const textOf = (some: readonly WireOutcome[]): readonly string[] => [...new Set(some.map(({ text }) => text))]
   return {
     at: isoTime(subject.at),
     fingerprint,
     labels: labels.toJSON(),
-    summary: [...alertSentences(facts), ...textOf(rows), ...notes].join(' '),
+    summary: [...refusals, ...alertSentences(facts), ...textOf(rows), ...notes.slice(refusals.length)].join(' '),
     ...facts,
     outcomes: rows,
     ...(notes.length > 0 && { notes }),

@@ -9,6 +9,7 @@ import { type IntegrationRef, integrationFields, integrationName } from '../../m
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
+import { anyName, type RefusalPeriod, shortName } from '../../model/refusal-period.ts'
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { ExplainedAlerts } from './explained-alerts.ts'
@@ -86,6 +87,7 @@ export class HistoryRecorder implements AsyncDisposable {
   readonly #lastOfGroups = new Map<string, Map<string, LastEntry>>()
   /** The alerts whose expiry is recorded. An alert can leave several groups, and the store. */
   readonly #expired = new WeakSet<Alert>()
+  readonly #refusals = new WeakMap<RefusalPeriod, QueuedEntry>()
   readonly #explained = new ExplainedAlerts()
   #lastConfigHash: number | undefined
   #lastConfigFiles: ConfigFiles | undefined
@@ -104,6 +106,7 @@ export class HistoryRecorder implements AsyncDisposable {
         for (const alert of alerts) this.#recordExpiry(alert)
       },
       ...recordInterventions((kind, fields) => this.#record(kind, fields)),
+      'alerts refused': ({ period }) => this.#refused(period),
       'group opened': ({ groupKey, receiver, isContinued }) => {
         if (!isContinued) this.#record('group opened', { groupKey, receiver })
       },
@@ -223,6 +226,20 @@ export class HistoryRecorder implements AsyncDisposable {
       alerts: referencesTo(alerts),
       details,
     })
+  }
+
+  #refused(period: RefusalPeriod): void {
+    const { cause: reason, name, example: labels, until } = period
+    const known = this.#refusals.get(period)
+    if (known !== undefined && until - known.at < maxEntrySpan) {
+      this.queue.repeat(known, until)
+      return
+    }
+    const entry = this.queue.add(until, 'alerts refused', {
+      alerts: [withLabels({ labels })],
+      details: { reason, ...(name !== anyName && { alertname: shortName(name) }) },
+    })
+    if (entry !== undefined) this.#refusals.set(period, entry)
   }
 
   #configLoaded(file: string, hash: number): void {
@@ -483,7 +500,7 @@ function referencesTo(alerts: readonly Alert[]): readonly HistoryAlert[] {
 }
 
 /** Identifies an alert in an entry that may be the first one about it. */
-function withLabels({ labels }: Alert): HistoryAlert {
+function withLabels({ labels }: Pick<Alert, 'labels'>): HistoryAlert {
   return { fingerprint: labels.fingerprint, labels: textPairsOf(labels) }
 }
 

@@ -133,6 +133,8 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
       return author === undefined
         ? t`A silence created by ${createdBy} expired: ${comment}`
         : t`${someone} expired a silence created by ${createdBy}: ${comment}`
+    case 'alerts refused':
+      return refusedText(entry)
     case 'config loaded':
       return entry.changedFiles === undefined
         ? t`The configuration ${file} was loaded.`
@@ -159,6 +161,13 @@ function suppressedText({ receiver = '', dueAt, onCall }: Partial<WireHistoryEnt
   if (onCall === undefined) return text
   // A step's member is recorded before the step is due, and an override may put someone else on call until then.
   return dueAt === undefined ? t`${text} ${onCall} was on call.` : t`${text} It was meant for ${onCall}.`
+}
+
+function refusedText({ alertname, reason }: WireHistoryDetails): string {
+  const cause = reason === 'memory' ? t`its memory was full` : t`--alerts.per-alertname-limit was reached`
+  return alertname === undefined
+    ? t`Tocsin refused new alerts of many names, because ${cause}.`
+    : t`Tocsin refused new alerts named ${alertname}, because ${cause}.`
 }
 
 /** Says whose silence it was, and what has changed. */

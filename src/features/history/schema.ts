@@ -58,6 +58,8 @@ export const historyKinds = [
   'silence created',
   'silence changed',
   'silence expired',
+  /** New alerts of one name were refused from `at` until `until`. The entry has the first of them. */
+  'alerts refused',
   'config loaded',
   'config refused',
   'server started',
@@ -72,7 +74,8 @@ const details = w.object({
   startsAt: w.optional(w.time, 'Of an alert: when it started firing, and when it ended. Of a silence or an override: when it starts and ends.'),
   endsAt: w.optional(w.time),
   annotations: w.optional(w.map(w.text)),
-  reason: w.optional(w.text, 'Why alerts were suppressed, or why a notification was sent or has failed.'),
+  reason: w.optional(w.text, 'Why alerts were suppressed or refused, or why a notification was sent or has failed.'),
+  alertname: w.optional(w.text, 'The name of refused alerts. Absent if alerts of any name were refused.'),
   by: w.optional(
     w.list(w.text),
     'What suppressed the alerts: ids of silences, fingerprints of alerts, or names of time intervals. For a notification that another replica of the cluster has sent: the name of that replica, if it is known.',

@@ -25,7 +25,7 @@ export function reportJobs(clock: Pick<Clock, 'now'>): ReportJobs {
         config: withPartsInForce(decodeUpload(upload), upload),
         history,
         historyStart: await findStart(history, request.now),
-        current: await Array.fromAsync(current()),
+        current: { [Symbol.asyncIterator]: current },
       }
       const query = {
         ...request,

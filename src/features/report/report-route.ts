@@ -144,6 +144,6 @@ function readZone(name: string): string | undefined {
 function describe(error: Error): string {
   if (error instanceof WorkerBusyError) return 'the server is busy with other reports: try again later'
   if (error instanceof WorkerEndedError)
-    return 'the report needs more time or memory than the server allows: choose a shorter period, or add matchers'
+    return 'the report needs more time or memory than the server allows: choose a shorter period, add matchers, or wait until there are fewer alerts'
   return reportIfBug(error, 'report')
 }

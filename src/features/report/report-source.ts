@@ -28,8 +28,11 @@ export interface ReportSource {
   readonly config: Config
   readonly history: Pick<HistoryReader, 'search' | 'scan' | 'lookUp'>
   readonly historyStart: Instant
-  /** The alerts and silences that the server has now. They may be older than the history. */
-  readonly current: readonly CurrentItem[]
+  /**
+   * The alerts and silences that the server has now. They may be older than the history. Each loop fetches them again,
+   * because they would double the memory of a report about a flood.
+   */
+  readonly current: Iterable<CurrentItem> | AsyncIterable<CurrentItem>
 }
 
 /** Whether a time is after a report's period. Midnight belongs to the month that it begins, so it counts only once. */

@@ -29,7 +29,7 @@ export class ReportWorkers implements AsyncDisposable {
 
   constructor(clock: Clock, simulations: SimulationWorkers) {
     this.#simulations = simulations
-    this.#pool = processPool({ clock, maxWaiting: 8, maxHeap: 512, memoryShare: 1 / 4, idleTime: 10 * second })
+    this.#pool = processPool({ clock, maxWaiting: 8, maxHeap: 512, memoryShare: 1 / 3, idleTime: 10 * second })
   }
 
   /** Rejects if too many others are waiting, if counting exceeds the time or the memory, and when `signal` aborts. */

@@ -11,14 +11,17 @@ import { defineRoute, type TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
 import * as w from '../../api/wire.ts'
 import type { Bounds, Override } from '../../model/rota.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
-import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import type { Services } from '../feature.ts'
 import { WireOverride, WirePostableOverride } from './schema.ts'
 
 type CheckedOverride = Override & { readonly problem?: string | undefined }
 
 const refusals = { 400: invalidRequest, 403: refusal("A rota is outside the role's bounds"), 500: unwrittenChange }
 
-export function overrideRoutes(rotas: RotaStore, scheduler: FairScheduler): readonly TocsinRoute[] {
+export function overrideRoutes(
+  rotas: RotaStore,
+  { scheduler, capacity }: Pick<Services, 'scheduler' | 'capacity'>,
+): readonly TocsinRoute[] {
   return [
     defineRoute({
       method: 'GET',
@@ -46,6 +49,9 @@ export function overrideRoutes(rotas: RotaStore, scheduler: FairScheduler): read
         if (!isUserName(createdBy)) return errorResponse(400, 'createdBy must be a name of 1 to 256 characters')
         const bounds = caller?.grant.bounds
         const optional = { ...(comment && { comment }), ...(bounds && { bounds }) }
+        // Each deleted override leaves a tombstone.
+        const noRoom = capacity.refusesToEnter(1, () => 0)
+        if (noRoom !== undefined) return errorResponse(400, noRoom)
         const added = rotas.addOverride({ receiver, by, startsAt, endsAt, createdBy, ...optional })
         if ('refusal' in added) return errorResponse(added.isForbidden ? 403 : 400, added.refusal)
         const error = await added.written

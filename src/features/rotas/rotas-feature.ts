@@ -13,7 +13,7 @@ import { WireRotas } from './schema.ts'
 import { isOutdatedShift, ShiftNotices } from './shift-notices.ts'
 import { shiftsRoute } from './shifts-route.ts'
 
-type Needs = Pick<Services, 'clock' | 'bus' | 'logger' | 'scheduler' | 'coordinator' | 'membership'>
+type Needs = Pick<Services, 'clock' | 'bus' | 'logger' | 'scheduler' | 'capacity' | 'coordinator' | 'membership'>
 
 interface Reassignment extends Readonly<Record<'rota' | 'receiver' | 'previous', string>> {
   readonly at: Instant
@@ -68,7 +68,7 @@ export function rotasFeature(needs: Needs): Contribution {
     }
   }
   return {
-    routes: [shiftsRoute(needs), ...overrideRoutes(rotas, scheduler)],
+    routes: [shiftsRoute(needs), ...overrideRoutes(rotas, needs)],
     metrics: [onCall],
     explanation: { explain: (labels, at) => ({ sentences: explainRotas(labels, at, coordinator) }) },
     operation: {

@@ -8,6 +8,7 @@ export const discardingStorage: Storage = {
   quarantinedFiles: () => [],
   table: () => ({
     all: () => [],
+    each: () => [],
     put: async () => {},
     remove: async () => {},
     async commit({ collect, written }) {

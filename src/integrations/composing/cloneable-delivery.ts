@@ -4,6 +4,8 @@
 import { Location } from '../../formats/go/time/location.ts'
 import type { Alert } from '../../model/alert.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
+import { LabelSetParser } from '../../model/labels/label-set-parser.ts'
+import { StringInterner } from '../../model/labels/string-interner.ts'
 import type { MessageStyle } from '../../model/message/message-style.ts'
 import type { Delivery, Notification } from '../../model/notification.ts'
 
@@ -30,8 +32,21 @@ export function toCloneableAlert(alert: Alert): CloneableAlert {
   return { ...alert, labels: toLists(alert.labels), annotations: toLists(alert.annotations) }
 }
 
-export function fromCloneableAlert(alert: CloneableAlert): Alert {
-  return { ...alert, labels: fromLists(alert.labels), annotations: fromLists(alert.annotations) }
+/**
+ * Returns a function that converts the alerts of one message back. Cloning has copied each text for each alert, so the
+ * function makes the alerts share equal texts again.
+ */
+export function alertConverter(): (alert: CloneableAlert) => Alert {
+  const parser = new LabelSetParser()
+  const urls = new StringInterner()
+  const labelsOf = ({ names, values }: LabelLists): LabelSet =>
+    parser.intern(LabelSet.fromSorted(parser.internNames(names), values))
+  return (alert) => ({
+    ...alert,
+    labels: labelsOf(alert.labels),
+    annotations: labelsOf(alert.annotations),
+    generatorURL: urls.intern(alert.generatorURL),
+  })
 }
 
 export function toCloneableDelivery({ alerts: _, notification, style, ...delivery }: Delivery): CloneableDelivery {

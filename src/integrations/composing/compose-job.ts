@@ -10,7 +10,7 @@ import { integrations } from '../registry.ts'
 import { renderRouteLabels } from '../rendering/render-route-labels.ts'
 import { budgetFor, type CreateRenderers, rendererFactory } from '../rendering/renderers.ts'
 import { AttemptSecrets } from '../secrets/attempt-secrets.ts'
-import { type CloneableAlert, fromCloneableAlert, fromCloneableDelivery, toLists } from './cloneable-delivery.ts'
+import { alertConverter, type CloneableAlert, fromCloneableDelivery, toLists } from './cloneable-delivery.ts'
 import type {
   CloneableRouteLabels,
   ComposeConfiguration,
@@ -49,9 +49,10 @@ export function createComposeJob(): (
       }
     }
     const alerts: Alert[] = []
+    const convert = alertConverter()
     while (alerts.length < input.alertCount) {
       const part = await ask<readonly CloneableAlert[]>({ want: 'alerts', from: alerts.length })
-      alerts.push(...part.map(fromCloneableAlert))
+      alerts.push(...part.map(convert))
     }
     if (input.entry === undefined) return { routeLabels: routeLabelsOf(input, alerts, latest) }
     const readFile: ReadFile = async (...parameters) => {

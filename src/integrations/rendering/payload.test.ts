@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { deliveredAlert, deliveryOf, resolvedAt } from '../../../test/support/delivery.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
-import { payloadJson, payloadOf } from './payload.ts'
+import { payloadBytes, payloadJson, payloadOf } from './payload.ts'
 
 const firing = deliveredAlert({ alertname: 'A', n: '1', same: 'x' }, { annotations: { summary: 's', empty: '' } })
 const resolved = deliveredAlert(
@@ -11,6 +11,12 @@ const resolved = deliveredAlert(
 const externalURL = 'http://am.example.org'
 
 describe('the payload', () => {
+  test.each([0, 1, 3])('of %i alerts has the same bytes whether or not they are written at once', (count) => {
+    const odd = deliveredAlert({ alertname: '磁盘 <full> 🔥' }, { annotations: { summary: '\u2028"\\' } })
+    const payload = payloadOf({ delivery: deliveryOf([odd, firing, resolved].slice(0, count)), externalURL })
+    expect(payloadBytes(payload)).toEqual(Buffer.from(payloadJson(payload)))
+  })
+
   test.each([
     ['firing', [firing], 'firing'],
     ['firing and resolved', [firing, resolved], 'firing'],

@@ -122,16 +122,48 @@ export function selectAlerts(
  * @param format.version 4 for webhooks, 1 for incident.io
  * @param format.more further members as JSON, each with a comma in front
  */
-export function payloadJson(
-  payload: Payload,
-  { version, more }: { readonly version: '4' | '1'; readonly more: string } = { version: '4', more: '' },
-): string {
+export function payloadJson(payload: Payload, format?: PayloadFormat): string {
   const serialize = labelSerializer()
-  const link = payload.acknowledgeURL ? `,"acknowledgeURL":${goJsonString(payload.acknowledgeURL)}` : ''
   const alerts = payload.alerts.map((each) => alertJson(each, serialize)).join(',')
-  return `{"receiver":${goJsonString(payload.receiver)},"status":"${payload.status}","alerts":[${
-    alerts
-  }],"notification_reason":${goJsonString(payload.reason)},"groupLabels":${goJsonLabels(
+  return jsonBeforeAlerts(payload) + alerts + jsonAfterAlerts(payload, serialize, format)
+}
+
+/**
+ * Returns `payloadJson` in UTF-8. It takes twice the time, because it measures the text first. But it needs no memory
+ * besides its result, whereas the text about a large group is in memory three times before it is sent.
+ */
+export function payloadBytes(payload: Payload): Buffer {
+  function* parts(): Generator<string> {
+    yield jsonBeforeAlerts(payload)
+    for (const [index, each] of payload.alerts.entries()) yield (index > 0 ? ',' : '') + alertJson(each, goJsonLabels)
+  }
+  const end = jsonAfterAlerts(payload, goJsonLabels)
+  const bytes = Buffer.allocUnsafeSlow(
+    parts().reduce((sum, part) => sum + Buffer.byteLength(part), Buffer.byteLength(end)),
+  )
+  bytes.write(
+    end,
+    parts().reduce((at, part) => at + bytes.write(part, at), 0),
+  )
+  return bytes
+}
+
+interface PayloadFormat {
+  readonly version: '4' | '1'
+  readonly more: string
+}
+
+function jsonBeforeAlerts({ receiver, status }: Payload): string {
+  return `{"receiver":${goJsonString(receiver)},"status":"${status}","alerts":[`
+}
+
+function jsonAfterAlerts(
+  payload: Payload,
+  serialize: (labels: LabelSet) => string,
+  { version, more }: PayloadFormat = { version: '4', more: '' },
+): string {
+  const link = payload.acknowledgeURL ? `,"acknowledgeURL":${goJsonString(payload.acknowledgeURL)}` : ''
+  return `],"notification_reason":${goJsonString(payload.reason)},"groupLabels":${goJsonLabels(
     payload.groupLabels,
   )},"commonLabels":${serialize(payload.commonLabels)},"commonAnnotations":${serialize(
     payload.commonAnnotations,

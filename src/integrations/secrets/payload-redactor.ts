@@ -42,6 +42,12 @@ export class PayloadRedactor {
     return text.length > maxLength ? `${text.slice(0, maxLength)}…` : text
   }
 
+  /** Returns a function that calls `redact`. It keeps only the beginning of a large message in memory. */
+  later(payload: string | Uint8Array, others: readonly string[]): () => string {
+    const start = typeof payload === 'string' ? payload : Buffer.copyBytesFrom(payload, 0, maxSearched)
+    return () => this.redact(start, others)
+  }
+
   #knownSecrets(): KnownSecrets {
     if (this.#known !== undefined) return this.#known
     const secrets = secretsIn(this.#config)

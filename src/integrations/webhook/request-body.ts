@@ -10,15 +10,25 @@ import { fitAlertsAndTexts } from '../rendering/fit-alerts.ts'
 import { type Fitting, fitOutline } from '../rendering/fit-outline.ts'
 import { isJson } from '../rendering/is-json.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
-import { type Payload, payloadJson } from '../rendering/payload.ts'
+import { type Payload, payloadBytes, payloadJson } from '../rendering/payload.ts'
 import { renderTexts, renderTree } from '../rendering/render-tree.ts'
+import { sizeOfAlerts } from '../rendering/renderers.ts'
 import type { WebhookConfig } from './schema.ts'
 
+/** If the alerts have more characters than this, saving memory matters more than saving time. */
+const maxTextSize = 2_000_000
+
+/** Whether the body is Alertmanager's JSON, and not one that the configuration describes. */
+export function hasStandardBody({ body, form, payload }: WebhookConfig): boolean {
+  return body == null && payload == null && form.size === 0
+}
+
 /** Renders the body within `max_body_size`. Throws an IntegrationError if a template fails. */
-export function requestBody(input: RequestInput<WebhookConfig>, payload: Payload): string {
-  const { maxBodySize, body, form, payload: tree } = input.config
-  const isStandard = body == null && tree == null && form.size === 0
-  if (isStandard && maxBodySize === 0) return payloadJson(payload)
+export function requestBody(input: RequestInput<WebhookConfig>, payload: Payload): string | Buffer {
+  const { maxBodySize } = input.config
+  const isStandard = hasStandardBody(input.config)
+  if (isStandard && maxBodySize === 0)
+    return sizeOfAlerts(input.delivery.alerts, maxTextSize) > maxTextSize ? payloadBytes(payload) : payloadJson(payload)
   const max = maxBodySize || Number.POSITIVE_INFINITY
   // In the standard payload, most of the room is for the alerts themselves.
   const data = { ...payload, markup: markupFor(input.config), ...(isStandard && { room: max / 8 }) }

@@ -27,7 +27,7 @@ export function signingKey(secret: string): Buffer | undefined {
  */
 export function signatureHeaders(
   key: Buffer,
-  { id, now, body }: { readonly id: string; readonly now: Instant; readonly body: string },
+  { id, now, body }: { readonly id: string; readonly now: Instant; readonly body: string | Uint8Array },
 ): Readonly<Record<string, string>> {
   const timestamp = String(Math.floor(now / second))
   const signature = createHmac('sha256', key).update(`${id}.${timestamp}.`).update(body).digest('base64')

@@ -80,10 +80,7 @@ async function signedRequest(input: RequestInput<WebhookConfig>, payload: Webhoo
   return { ...request, headers: { ...request.headers, ...headers } }
 }
 
-async function unsignedRequest(
-  input: RequestInput<WebhookConfig>,
-  payload: WebhookPayload,
-): Promise<HttpRequest & { readonly body?: string }> {
+async function unsignedRequest(input: RequestInput<WebhookConfig>, payload: WebhookPayload): Promise<HttpRequest> {
   const { config, readFile } = input
   const urlTemplate = config.url?.reveal() ?? (await readFile('url_file', config.urlFile))
   const method: HttpRequest['method'] = config.method || 'POST'

@@ -5,6 +5,7 @@ import type { IntegrationRef } from '../integration-name.ts'
 import type { Fingerprint } from '../labels/fingerprint.ts'
 import type { LabelSet } from '../labels/label-set.ts'
 import type { Deferral, DeliveryProblem, FailureReason, Notification, NotificationReason } from '../notification.ts'
+import type { RefusalPeriod } from '../refusal-period.ts'
 import type { Silence } from '../silence.ts'
 import type { Duration, Instant } from '../time/instant.ts'
 import type { DeliveryEvent } from './delivery-event.ts'
@@ -56,6 +57,8 @@ export type TocsinEvent =
   | DeliveryEvent
   | InterventionEvent
   | { readonly type: 'alert limited'; readonly alertname: string }
+  /** Emitted when a period begins, and with the same object every few seconds while it goes on. */
+  | { readonly type: 'alerts refused'; readonly period: RefusalPeriod }
   | {
       readonly type: 'alert changed'
       readonly alert: Alert
@@ -228,6 +231,8 @@ export type TocsinEvent =
       readonly file: string
       readonly to: string
       readonly error: string
+      /** Present if the file is not damaged, but has more alerts than fit into memory. */
+      readonly isTooLarge?: true
       /** How many rows of a damaged file were recovered. */
       readonly recoveredRows?: number
       /**

@@ -19,13 +19,13 @@ const maxNodes = 10_000
  * Label sets with more labels than this are not cached. A single one would take up much of the caches, and would
  * probably never be received again.
  */
-const maxCachedLabels = 200
+export const maxCachedLabels = 200
 
 /** How many values `parseManyLabels` finds in one step. */
 const valuesPerStep = 20_000
 
-/** The parser clears its interned values when there are more than this. */
-const maxInternedValues = 100_000
+/** The parser clears its interned values when they take more bytes than this. They may be those of refused alerts. */
+const maxInternedSize = 4_000_000
 
 /** A trie node for one key. The path from the root to the node is a sequence of keys. */
 interface TrieNode {
@@ -52,7 +52,7 @@ export class LabelSetParser {
   #nodeCount = 0
   /** For the `names` of each layout, a list with one interner for each name. */
   readonly #interners = new Map<readonly string[], readonly StringInterner[]>()
-  #internedValues = 0
+  #internedSize = 0
   /**
    * The keys of the object that `parse` is reading. The array is kept, because creating one for each object would take
    * time.
@@ -108,22 +108,25 @@ export class LabelSetParser {
   }
 
   #createInterners(names: readonly string[]): readonly StringInterner[] {
-    const interners = names.map(() => new StringInterner(() => this.#countInternedValue()))
+    const interners = names.map(() => new StringInterner((text) => this.#countInterned(text)))
     this.#interners.set(names, interners)
     return interners
   }
 
-  #countInternedValue(): void {
-    if (++this.#internedValues <= maxInternedValues) return
+  #countInterned({ length }: string): void {
+    this.#internedSize += length + 40
+    if (this.#internedSize <= maxInternedSize) return
     this.#interners.clear()
-    this.#internedValues = 0
+    this.#internedSize = 0
   }
 
   #childOf(parent: TrieNode, key: string): TrieNode {
     let child = parent.children.get(key)
     if (child === undefined) {
       child = createNode()
-      if (++this.#nodeCount > maxNodes) {
+      // A long name counts as several nodes.
+      this.#nodeCount += 1 + (key.length >> 8)
+      if (this.#nodeCount > maxNodes) {
         this.#root = createNode()
         this.#nodeCount = 0
       } else {

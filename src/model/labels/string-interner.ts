@@ -5,13 +5,13 @@ const maxStrings = 1000
 
 /** Interns strings until there are more than `maxStrings` distinct ones. After that, returns them unchanged. */
 export class StringInterner {
-  readonly #onInterned: () => void
+  readonly #onInterned: (text: string) => void
   #strings: Map<string, string> | undefined = new Map()
   /** The last result. It is compared first, because equal strings often follow one another. */
   #last = ''
 
   /** @param onInterned called whenever a new string is interned */
-  constructor(onInterned: () => void = () => {}) {
+  constructor(onInterned: (text: string) => void = () => {}) {
     this.#onInterned = onInterned
   }
 
@@ -29,7 +29,7 @@ export class StringInterner {
       return text
     }
     this.#strings.set(text, text)
-    this.#onInterned()
+    this.#onInterned(text)
     return text
   }
 }

@@ -4,7 +4,7 @@
 
 import { type Duration, second } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../event-loop/clock.ts'
-import type { Storage, Table } from '../storage/storage.ts'
+import type { RowMeter, Storage, Table } from '../storage/storage.ts'
 import { StorageError } from '../storage/storage-error.ts'
 import { RecordCollection, type RecordContent, type RecordFormat, type RecordWrite } from './record-collection.ts'
 import { nextRow, parseRow, type RecordRow, versionOf, type WriteOptions } from './record-row.ts'
@@ -21,10 +21,28 @@ const formatVersion = 1
 /** As many rows as one commit writes. */
 const batchSize = 500
 
+/** A list of more keys would take too much memory itself. The next start removes the rest. */
+const maxRemovedAtReload = 100_000
+
+/** Says which rows may be left out when memory is short. */
+export interface RecordMeter extends RowMeter<RecordRow> {
+  /** Whether Tocsin has made the row by itself. What people have entered is never left out. */
+  isDerived(row: RecordRow): boolean
+  /** Whether there is room for a row of another instance that this one does not have. */
+  admits(row: RecordRow): boolean
+}
+
+interface RecordStoreOptions {
+  readonly clock: Clock
+  readonly storage: Storage
+  readonly meter?: RecordMeter | undefined
+}
+
 /** All collections of records, in one table. */
 export class RecordStore implements AsyncDisposable {
   readonly #clock: Clock
   readonly #table: Table<RecordRow>
+  readonly #meter: RecordMeter | undefined
   readonly #rows = new Map<string, RecordRow>()
   readonly #collections = new Map<string, Pick<RecordCollection<unknown>, 'apply'>>()
   /** The keys of rows whose write has failed, or that still have to be removed from the disk. */
@@ -34,8 +52,9 @@ export class RecordStore implements AsyncDisposable {
   #listener: (keys: readonly string[]) => void = () => undefined
 
   /** Loads the rows from the storage. Throws a StorageError if a later version of Tocsin has written them. */
-  constructor({ clock, storage }: { readonly clock: Clock; readonly storage: Storage }) {
+  constructor({ clock, storage, meter }: RecordStoreOptions) {
     this.#clock = clock
+    this.#meter = meter
     this.#table = storage.table<RecordRow>('records', {
       survives: 'power loss',
       format: formatVersion,
@@ -45,7 +64,28 @@ export class RecordStore implements AsyncDisposable {
         return [...this.#rows.values()]
       },
     })
-    for (const row of this.#table.all()) this.#rows.set(row.key, row)
+    for (const row of this.#table.each()) if (!meter?.isDerived(row) || !meter.mustStop()) this.#apply(row, false)
+  }
+
+  /** Removes the derived rows from memory. Call `reload` before any other change. */
+  unload(): void {
+    for (const row of this.#rows.values()) if (this.#meter?.isDerived(row)) this.#drop(row)
+  }
+
+  /** Reads the rows that are not in memory from the storage. Removes those for which `isKept` returns false. */
+  reload(isKept: (row: RecordRow) => boolean): Promise<void> {
+    for (const row of this.#table.each()) {
+      if (this.#rows.has(row.key)) continue
+      if (isKept(row)) this.#apply(row, true)
+      else if (this.#unwritten.size < maxRemovedAtReload) this.#unwritten.add(row.key)
+    }
+    return this.catchUp()
+  }
+
+  /** Removes a row from this instance only. Unlike a deletion, this leaves no tombstone. `catchUp` updates the disk. */
+  forget(row: RecordRow): void {
+    this.#drop(row)
+    this.#unwritten.add(row.key)
   }
 
   /** All rows by their keys, including tombstones. */
@@ -88,20 +128,19 @@ export class RecordStore implements AsyncDisposable {
       if (row.validUntil > now) continue
       if (row.json !== '') this.#apply(row, false)
       if (row.expiresAt > now) continue
-      this.#rows.delete(row.key)
-      this.#unwritten.add(row.key)
+      this.forget(row)
     }
-    await this.#catchUp()
+    await this.catchUp()
   }
 
   /** Repeats the writes that have failed for the last time. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.#isClosed = true
-    await this.#catchUp()
+    await this.catchUp()
   }
 
   /** Writes one batch at a time, until all rows are on disk or a write fails. */
-  async #catchUp(): Promise<void> {
+  async catchUp(): Promise<void> {
     this.#retry?.cancel()
     this.#retry = undefined
     while (this.#unwritten.size > 0) {
@@ -125,13 +164,21 @@ export class RecordStore implements AsyncDisposable {
     for (const row of rows) {
       const known = this.#rows.get(row.key)
       if (known === undefined ? row.expiresAt <= now : versionOf(row) <= versionOf(known)) continue
+      if (known === undefined && this.#meter?.admits(row) === false) continue
       this.#apply(row, true)
       taken.push(row.key)
     }
     return taken
   }
 
+  #drop(row: RecordRow): void {
+    if (row.json !== '') this.#apply({ ...row, json: '', validUntil: 0 }, true)
+    this.#meter?.count(undefined, this.#rows.get(row.key))
+    this.#rows.delete(row.key)
+  }
+
   #apply(row: RecordRow, isReplicated: boolean): void {
+    this.#meter?.count(row, this.#rows.get(row.key))
     this.#rows.set(row.key, row)
     const slash = row.key.indexOf('/')
     this.#collections.get(row.key.slice(0, slash))?.apply(row.key.slice(slash + 1), row, isReplicated)
@@ -150,7 +197,7 @@ export class RecordStore implements AsyncDisposable {
     } catch (error) {
       if (!(error instanceof StorageError)) throw error
       for (const key of keys) this.#unwritten.add(key)
-      if (!this.#isClosed) this.#retry ??= this.#clock.at(this.#clock.now() + retryInterval, () => void this.#catchUp())
+      if (!this.#isClosed) this.#retry ??= this.#clock.at(this.#clock.now() + retryInterval, () => void this.catchUp())
       return error
     }
   }

@@ -61,6 +61,17 @@ interface SegmentRow<T> extends Row {
   readonly segment: Segment<T>
 }
 
+/** Receives the rows of a log, in the order in which they were changed. A Map is one. */
+export interface ReplayTarget<T> {
+  get(key: string): T | undefined
+  /** It may leave the row out. */
+  set(key: string, row: T): unknown
+  delete(key: string): unknown
+  clear(): void
+  /** Asked after each segment. If true, the log and the target forget all that they have read. */
+  readonly mustStop?: () => boolean
+}
+
 export interface CompactedLogOptions<T> {
   readonly clock: Clock
   readonly storage: Storage
@@ -96,15 +107,27 @@ export class CompactedLog<T> {
         return segment && segmentRow(key, sequenceOf(key), segment)
       },
       reconcile: (found) => {
-        onReturn(this.#replay(found))
+        const rows = new Map<string, T>()
+        this.#replay(inOrder(found), rows)
+        onReturn(rows)
         return []
       },
     })
   }
 
-  /** Reads the rows of the log from disk, by key. */
-  load(): Map<string, T> {
-    return this.#replay(this.#table.all())
+  /** Reads the rows of the log from disk, one segment at a time. */
+  load(target: ReplayTarget<T>): void {
+    // Only the recovery of a damaged file changes the order of its segments.
+    if (!this.#replay(this.#table.each(), target)) this.#replay(inOrder(this.#table.all()), target)
+  }
+
+  /** Forgets the segments on disk, so that no compaction touches them before the next `load`. */
+  unload(): void {
+    this.#segments.clear()
+    this.#liveIn.clear()
+    this.#excesses.clear()
+    this.#totalExcess = 0
+    this.#length = 0
   }
 
   /**
@@ -177,24 +200,27 @@ export class CompactedLog<T> {
     return segmentRow(`${this.#lastSequence}`, this.#lastSequence, segment)
   }
 
-  #replay(found: readonly SegmentRow<T>[]): Map<string, T> {
-    this.#segments.clear()
-    this.#liveIn.clear()
-    this.#excesses.clear()
-    this.#totalExcess = 0
-    this.#length = 0
-    const rows = new Map<string, T>()
-    for (const row of found.toSorted((a, b) => a.updatedAt - b.updatedAt)) {
-      this.#add(row)
-      for (const each of row.segment.rows) rows.set(this.#format.keyOf(each), each)
-      for (const { key, fields } of row.segment.patches) {
+  /** Returns false if the segments are not in order. */
+  #replay(found: Iterable<SegmentRow<T>>, rows: ReplayTarget<T>): boolean {
+    const { keyOf } = this.#format
+    let sequence = 0
+    this.unload()
+    rows.clear()
+    for (const row of found) {
+      if (row.updatedAt < sequence) return false
+      sequence = row.updatedAt
+      this.#lastSequence = Math.max(this.#lastSequence, sequence)
+      const { segment } = row
+      for (const each of segment.rows) rows.set(keyOf(each), each)
+      for (const { key, fields } of segment.patches) {
         const patched = rows.get(key)
         if (patched !== undefined) rows.set(key, { ...patched, ...fields })
       }
-      for (const key of row.segment.deleted) rows.delete(key)
-      this.#lastSequence = Math.max(this.#lastSequence, row.updatedAt)
+      for (const key of segment.deleted) rows.delete(key)
+      this.#add({ ...row, segment: { ...segment, rows: segment.rows.filter((each) => rows.get(keyOf(each))) } })
+      if (rows.mustStop?.()) return this.#replay([], rows)
     }
-    return rows
+    return true
   }
 
   #add({ key, segment: { rows, patches, deleted } }: SegmentRow<T>): void {
@@ -223,6 +249,10 @@ export class CompactedLog<T> {
   #drop(segment: StoredSegment): void {
     if (this.#segments.delete(segment)) this.#length -= segment.length
   }
+}
+
+function inOrder<T>(segments: readonly SegmentRow<T>[]): readonly SegmentRow<T>[] {
+  return segments.toSorted((a, b) => a.updatedAt - b.updatedAt)
 }
 
 function segmentRow<T>(key: string, sequence: number, segment: Segment<T>): SegmentRow<T> {

@@ -64,6 +64,11 @@ export interface Table<T extends Row> {
   /** Reads every row, in the order in which the keys were first put. */
   all(): readonly T[]
   /**
+   * Like `all`, but has only a few rows in memory at a time. It blocks, so it is only for the start. No other table may
+   * be read until the loop has ended.
+   */
+  each(): Iterable<T>
+  /**
    * Adds rows, or replaces rows with the same keys. Resolves when all rows are written. Rejects with a StorageError
    * when a commit fails. One commit writes up to 500 rows, and either all of them or none.
    */
@@ -73,6 +78,17 @@ export interface Table<T extends Row> {
   /** Adds `changes` to the next commit. Resolves and rejects like `put`. */
   commit(changes: PendingChanges<T>): Promise<void>
 }
+
+/** Keeps count of the memory that the rows of a table take. */
+export interface RowMeter<T> {
+  /** Called when a row is added to memory (no `previous`), replaced, or removed (no `row`). */
+  count(row: T | undefined, previous: T | undefined): void
+  /** Whether the start must stop reading rows, because they would not fit. It reads them again later, with a filter. */
+  mustStop(): boolean
+}
+
+/** Returns what to keep of a row that was read, or undefined to leave it out. `previous` is its version in memory. */
+export type RowFilter<T> = (row: T, previous: T | undefined) => T | undefined
 
 /** A damaged database file that was renamed, so that a person can examine it. */
 export interface QuarantinedFile {
@@ -95,6 +111,11 @@ export interface Storage extends AsyncDisposable {
    * StorageError. Absent if there are no files.
    */
   copy?(survives: Durability): Promise<Uint8Array>
+  /**
+   * Quarantines the file whose tables survive this, because it is too large. The next write creates a new file, and
+   * fills it through `reconcile`. Only for the start. Absent if there are no files.
+   */
+  setAside?(survives: Durability, reason: string): void
   /** The reason why writes currently fail, or undefined when they succeed. */
   readonly problem: string | undefined
   /** Returns the quarantined files that are on the disk at the moment, newest first. */

@@ -5,7 +5,7 @@
 import { type Duration, second } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../event-loop/clock.ts'
 import { CompactedLog, maxSegmentRows, type Patch, type Segment, type SegmentFormat } from './compacted-log.ts'
-import type { Storage } from './storage.ts'
+import type { RowFilter, RowMeter, Storage } from './storage.ts'
 import { ignoreStorageError } from './storage-error.ts'
 
 /** The time after which a failed write is retried, unless `flush` is called earlier. */
@@ -37,7 +37,11 @@ export interface WriteBehindTableOptions<T> {
    * `found`, replaces the row in memory, `known`. Without this function, the rows in memory always win.
    */
   readonly isNewer?: (found: T, known: T | undefined) => boolean
+  readonly meter?: RowMeter<T> | undefined
 }
+
+/** What the start needs of a table in order to load only a part of it. */
+export type Reloadable<T> = Pick<WriteBehindTable<T>, 'unload' | 'reload' | 'rewrite'>
 
 /** A map of rows that persists itself. The table retries failed writes, and the storage reports them. */
 export class WriteBehindTable<T> implements AsyncDisposable {
@@ -46,7 +50,8 @@ export class WriteBehindTable<T> implements AsyncDisposable {
   readonly #format: SegmentFormat<T>
   readonly #isNewer: (found: T, known: T | undefined) => boolean
   readonly #log: CompactedLog<T>
-  readonly #rows: Map<string, T>
+  readonly #meter: RowMeter<T> | undefined
+  readonly #rows = new Map<string, T>()
   /**
    * The rows that were set or deleted and are not written yet, with the numbers of their changes. They are written in
    * this order.
@@ -74,8 +79,32 @@ export class WriteBehindTable<T> implements AsyncDisposable {
     this.#format = format
     this.#isNewer = isNewer
     this.#log = new CompactedLog({ ...options, onReturn: (rows) => this.#reconcile(rows) })
-    this.#rows = this.#log.load()
+    this.#meter = options.meter
+    this.#load(
+      (row) => row,
+      () => options.meter?.mustStop() === true,
+    )
     this.#compactWithin(firstCompactionDelay)
+  }
+
+  /** Removes the rows from memory, except those that are not written yet. Call `reload` before any other change. */
+  unload(): void {
+    this.#log.unload()
+    for (const key of this.#rows.keys()) if (this.isWritten(key)) this.#put(key, undefined)
+  }
+
+  /**
+   * Reads the rows from the storage again, and keeps those that `filter` lets pass. The others stay on disk until its
+   * file is replaced: see `Storage.setAside`.
+   */
+  reload(filter: RowFilter<T>): void {
+    this.#load(filter, () => false)
+  }
+
+  /** Writes all rows again. Resolves and rejects like `flush`. */
+  rewrite(): Promise<void> {
+    for (const key of this.#rows.keys()) this.#changed(key)
+    return this.flush()
   }
 
   get size(): number {
@@ -98,7 +127,7 @@ export class WriteBehindTable<T> implements AsyncDisposable {
   /** Adds a row, or replaces the row with the same key. */
   set(row: T): void {
     const key = this.#format.keyOf(row)
-    this.#rows.set(key, row)
+    this.#put(key, row)
     this.#changed(key)
   }
 
@@ -115,7 +144,9 @@ export class WriteBehindTable<T> implements AsyncDisposable {
   }
 
   delete(key: string): void {
-    if (this.#rows.delete(key)) this.#changed(key)
+    if (!this.#rows.has(key)) return
+    this.#put(key, undefined)
+    this.#changed(key)
   }
 
   /** Whether the last `set` or `delete` of this key is on disk. Changes by `touch` do not count. */
@@ -139,6 +170,25 @@ export class WriteBehindTable<T> implements AsyncDisposable {
     this.#writeTimer?.cancel()
     this.#compactionTimer?.cancel()
     await this.#writeAll()
+  }
+
+  #load(filter: RowFilter<T>, mustStop: () => boolean): void {
+    this.#log.load({
+      get: (key) => this.#rows.get(key),
+      set: (key, row) => {
+        const kept = this.isWritten(key) ? filter(row, this.#rows.get(key)) : undefined
+        if (kept !== undefined) this.#put(key, kept)
+      },
+      delete: (key) => this.isWritten(key) && this.#put(key, undefined),
+      clear: () => this.unload(),
+      mustStop,
+    })
+  }
+
+  #put(key: string, row: T | undefined): void {
+    this.#meter?.count(row, this.#rows.get(key))
+    if (row === undefined) this.#rows.delete(key)
+    else this.#rows.set(key, row)
   }
 
   #changed(key: string): void {
@@ -243,7 +293,7 @@ export class WriteBehindTable<T> implements AsyncDisposable {
    */
   #reconcile(found: ReadonlyMap<string, T>): void {
     for (const [key, row] of found) {
-      if (this.#isNewer(row, this.#rows.get(key))) this.#rows.set(key, row)
+      if (this.#isNewer(row, this.#rows.get(key))) this.#put(key, row)
     }
     for (const key of new Set([...found.keys(), ...this.#rows.keys()])) this.#changed(key)
     void this.#writeAll()

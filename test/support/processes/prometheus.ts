@@ -31,13 +31,18 @@ alerting: { alertmanagers: [{ static_configs: [{ targets: ['${target}'] }] }] }
 }
 
 /** Starts Prometheus with a configuration file. Its data goes beside that file. */
-export async function startPrometheusWith(config: string, port: number): Promise<Prometheus> {
+export async function startPrometheusWith(
+  config: string,
+  port: number,
+  flags: readonly string[] = [],
+): Promise<Prometheus> {
   const child: ChildProcess = startProcess([
     ...peer('prometheus'),
     `--config.file=${config}`,
     `--storage.tsdb.path=${dirname(config)}/tsdb`,
     `--web.listen-address=127.0.0.1:${port}`,
     '--rules.alert.resend-delay=2s',
+    ...flags,
   ])
   await child.printed(/Server is ready to receive web requests/)
   return {

@@ -20,6 +20,7 @@ export function gatedStorage(inner: Storage, gate: () => Promise<void>): Storage
       const table = inner.table(name, options)
       return {
         all: () => table.all(),
+        each: () => table.each(),
         put: (rows) => after(() => table.put(rows)),
         remove: (keys) => after(() => table.remove(keys)),
         commit: (changes) => after(() => table.commit(changes)),

@@ -43,11 +43,13 @@ class MemoryStorage implements Storage {
         this.#onWrite?.(`${name} ${key}`)
       }
     }
+    const all = (): readonly T[] => {
+      const results = [...stored].map(([key, value]) => decodeRow({ key, value }, options))
+      return results.flatMap((result) => ('row' in result ? [result.row] : []))
+    }
     return {
-      all: () => {
-        const results = [...stored].map(([key, value]) => decodeRow({ key, value }, options))
-        return results.flatMap((result) => ('row' in result ? [result.row] : []))
-      },
+      all,
+      each: all,
       put: async (rows) => put(rows),
       remove: async (keys) => remove(keys),
       commit: async ({ collect, written }: PendingChanges<T>) => {

@@ -35,7 +35,8 @@ export function notificationReason(
   // is a first notification: Slack would otherwise only edit the old message, which wakes no one.
   if (last.anyResolvedWhileSuppressed && firing.some(({ labels }) => last.resolvedWhileSuppressed(labels)))
     return last.allResolvedWhileSuppressed ? 'first notification' : 'new alerts added'
-  if (!last.listsAll(firing, 'firing')) return last.hasOpenIncident ? 'new alerts added' : 'first notification'
+  if (!last.listsAll(last.expectedAmong(firing, now), 'firing'))
+    return last.hasOpenIncident ? 'new alerts added' : 'first notification'
   // The resolution may also have been lost. As a first notification, this would leave Slack's old message firing.
   if (last.anyMaybeResolved && dueAlerts(notification).some(({ labels }) => last.isMaybeResolved(labels)))
     return 'new alerts added'

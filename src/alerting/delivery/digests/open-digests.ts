@@ -66,6 +66,11 @@ export class OpenDigests {
     for (const key of this.#closing.keys()) this.#release(key)
   }
 
+  /** Whether the digest with this key of the notification log is open. */
+  has(key: string): boolean {
+    return this.#open.get(key) !== undefined
+  }
+
   /** The receivers that have an open digest. */
   receivers(): readonly string[] {
     return this.#open.values().map(({ envelope }) => envelope.receiver)
@@ -108,7 +113,9 @@ export class OpenDigests {
     const { clock, alerts, turns, startAt, notificationLog } = this.#options
     const now = clock.now()
     if (turns.settling?.() !== undefined || now < startAt()) return
-    const hasResolved = (alert: Alert | undefined): boolean => alert === undefined || isResolvedAt(alert, now)
+    // An alert for which there is no room here may still fire.
+    const hasAllAlerts = !this.#options.incompleteNames?.size
+    const hasResolved = (alert: Alert | undefined): boolean => (alert ? isResolvedAt(alert, now) : hasAllAlerts)
     const due = new Map<string, boolean>()
     for (const [key, digest] of this.#open.entries()) {
       const resolved = digest.firing.filter((fingerprint) => hasResolved(alerts.get(fingerprint))).length

@@ -9,7 +9,7 @@ import { withMarks } from '../../../model/marks.ts'
 import { type DeliveryData, firingIn, type MailProgress, type Notification } from '../../../model/notification.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import { outlastsRepeats } from '../../notification-log/entry-expiry.ts'
-import { LastNotification, withResolutions } from '../../notification-log/last-notification.ts'
+import { LastNotification, withIncomplete, withResolutions } from '../../notification-log/last-notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { TraceStage } from '../../pipeline/stage.ts'
 import { awaitsLastResolution } from '../deduplication/notification-reason.ts'
@@ -38,7 +38,8 @@ export type HoldUpdate = (
   integration: IntegrationRef,
 ) => Promise<DeliveryData | undefined> | undefined
 
-export interface OutgoingSources extends Pick<DeliverySources, 'clock' | 'bus' | 'notificationLog'> {
+export interface OutgoingSources
+  extends Pick<DeliverySources, 'clock' | 'bus' | 'notificationLog' | 'incompleteNames'> {
   /** Whether all firing alerts of a notification are acknowledged. */
   readonly isAcknowledged: (notification: Notification) => boolean
   readonly traceStage?: TraceStage | undefined
@@ -225,9 +226,10 @@ export class Outgoing {
     { hasLinks }: Pick<Sender, 'hasLinks'>,
     data: DeliveryData | undefined,
   ): Promise<void> {
-    const { clock, notificationLog, traceStage } = this.#sources
+    const { clock, notificationLog, traceStage, incompleteNames } = this.#sources
     const { groupKey, now: flushedAt, notifyResolvedWhenMuted, path, repeatInterval } = this.#notification
     const reported = resolved.length === 0 ? [] : alerts.filter((alert) => isResolvedAt(alert, flushedAt))
+    const marked = incompleteNames?.size && firing.length > 0 ? withIncomplete(data, incompleteNames) : data
     const endSpan = traceStage?.('record', this.#notification)
     const written = notificationLog.record({
       groupKey,
@@ -237,7 +239,7 @@ export class Outgoing {
       firing,
       resolved,
       repeatInterval: outlastsRepeats({ path, hasLinks, notifyResolvedWhenMuted }) ? undefined : repeatInterval,
-      data: reported.length < resolved.length ? withResolutions(data, reported) : data,
+      data: reported.length < resolved.length ? withResolutions(marked, reported) : marked,
     })
     return endSpan === undefined ? written : written.then(() => endSpan(0))
   }

@@ -1,7 +1,9 @@
 // POST /api/v2/alerts.
 
-import type { Alert } from '../../../model/alert.ts'
+import { type Alert, isFromRule } from '../../../model/alert.ts'
+import { alertNameLabel } from '../../../model/labels/label-set.ts'
 import { LabelSetParser } from '../../../model/labels/label-set-parser.ts'
+import { shortName } from '../../../model/refusal-period.ts'
 import { reportIfBug } from '../../../platform/bug-reports.ts'
 import { TickBatcher } from '../../../platform/event-loop/tick-batcher.ts'
 import type { ApiDeps } from '../../api-deps.ts'
@@ -59,21 +61,22 @@ export class PostAlertsHandler {
     const { valid, invalid, firing } = this.#builder.build(posted, { now: clock.now(), resolveTimeout })
     bus.emit({ type: 'alerts received', firing, resolved: posted.length - firing, apiVersion: 'v2' })
     for (const each of invalid) bus.emit({ type: 'alert invalid', apiVersion: 'v2', ...each })
-    const failure = this.#put(valid).then(
-      () => undefined,
-      (error: unknown) => errorResponse(statusOfFailedWrite(error), reportIfBug(error, 'POST /api/v2/alerts')),
+    const outcome = this.#put(valid).catch((error: unknown) =>
+      errorResponse(statusOfFailedWrite(error), reportIfBug(error, 'POST /api/v2/alerts')),
     )
-    return { errors: invalid.map(({ reason }) => reason), failure }
+    return { errors: invalid.map(({ reason }) => reason), outcome }
   }
 
   /**
    * Adds the alerts to the store. If slow regular expressions have to be matched with their labels, waits for the
-   * results first.
+   * results first. Resolves with the names of the alerts that are lost. Prometheus resends a refused alert, and would
+   * count its whole request as failed.
    */
-  async #put(alerts: readonly Alert[]): Promise<void> {
+  async #put(alerts: readonly Alert[]): Promise<string[]> {
     const slow = this.#deps.computeSlowMatches(alerts.map(({ labels }) => labels))
     if (slow !== undefined) await slow
-    await this.#deps.alerts.put(alerts)
+    const refused = await this.#deps.alerts.put(alerts)
+    return refused.flatMap((alert) => (isFromRule(alert) ? [] : alert.labels.get(alertNameLabel)))
   }
 }
 
@@ -84,15 +87,28 @@ export class PostAlertsHandler {
 interface StoredPart {
   /** One message for each invalid alert. */
   readonly errors: readonly string[]
-  /** Resolves with undefined when the alerts are on disk, or with the response if they could not be written. */
-  readonly failure: Promise<ApiResponse | undefined>
+  /** Resolves like `#put` when the alerts are on disk, or with the response if they could not be written. */
+  readonly outcome: Promise<string[] | ApiResponse>
 }
 
+/** How many names of lost alerts a response lists. */
+const maxNames = 20
+
 async function respond(parts: readonly StoredPart[]): Promise<ApiResponse> {
-  for (const { failure } of parts) {
-    const response = await failure
-    if (response !== undefined) return response
+  const lost: string[] = []
+  for (const { outcome } of parts) {
+    const result = await outcome
+    if (!Array.isArray(result)) return result
+    lost.push(...result)
   }
   const errors = parts.flatMap((part) => part.errors)
+  if (lost.length > 0) return errorResponse(429, [describeLoss(lost), ...errors].join('\n'))
   return errors.length === 0 ? emptyResponse : errorResponse(400, errors.join('\n'))
+}
+
+function describeLoss(lost: readonly string[]): string {
+  const names = [...new Set(lost)]
+  const listed = names.slice(0, maxNames).map((name) => shortName(name) || '(no name)')
+  const more = names.length > maxNames ? ` and ${names.length - maxNames} more names` : ''
+  return `there is not enough memory for ${lost.length} of these alerts: ${listed.join(', ')}${more}. The others were stored. Send the request again later`
 }

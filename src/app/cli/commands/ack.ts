@@ -61,8 +61,13 @@ const add = defineCommand({
     // A busy server refuses GET requests first. That must not keep anyone from acknowledging.
     const before = await api.get<readonly WireAcknowledgement[]>(path, 'list').catch(() => [])
     const made: WireAcknowledgement[] = []
-    for (const fingerprints of inBatches(selected))
-      made.push(...(await api.post<readonly WireAcknowledgement[]>(path, { fingerprints, ...fields }, 'list')))
+    try {
+      for (const fingerprints of inBatches(selected))
+        made.push(...(await api.post<readonly WireAcknowledgement[]>(path, { fingerprints, ...fields }, 'list')))
+    } catch (error) {
+      if (made.length > 0) printRemark(io, `Only ${made.length} of the ${selected.length} alerts were acknowledged.`)
+      throw error
+    }
     print(made, { flags, io })
     for (const line of takeovers(before, made)) printRemark(io, singleLine(line))
     return 0

@@ -40,7 +40,7 @@ export async function readRecording(
       yield* searchAll(history.search, { ...selection, kinds: general })
     },
     async *current() {
-      yield* current.filter(({ alerts }) => alerts.every(isNamed))
+      for await (const item of current) if (item.alerts.every(isNamed)) yield item
     },
   }
   const entries = await readEntries(source, { from: from - warmUp, to, onEntry })

@@ -3,7 +3,7 @@
 
 import { matchRoutes, walkRoutes } from '../../../alerting/routing/route.ts'
 import { type DeliveryPath, pathOfKey } from '../../../model/delivery-path.ts'
-import { LabelSet } from '../../../model/labels/label-set.ts'
+import type { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
 import { isEarlyAcknowledgement } from '../../history/early-acknowledgement.ts'
 import type { HistoryKind } from '../../history/history-entry.ts'
@@ -12,7 +12,7 @@ import type { ReceiverFilter } from '../receiver-filter.ts'
 import { isAfterPeriod, type Period, type ReportQuery, type ReportSource } from '../report-source.ts'
 import { thresholds } from '../thresholds.ts'
 import { type Message, type Page, Pages } from './pages.ts'
-import { type ScannedEntry, scanEntries } from './scan-entries.ts'
+import { labelParser, type ScannedEntry, scanEntries } from './scan-entries.ts'
 
 /** An episode, and what happened during it. If it goes on, `to` is the end of the report. */
 export interface Firing {
@@ -249,11 +249,12 @@ export async function readActivity(
     }
   }
 
-  for (const item of current) {
+  const parseLabels = labelParser()
+  for await (const item of current) {
     const { alerts, silence, startsAt = '' } = item
     if (silence !== undefined) listener.setSilence(item)
     const at = Date.parse(startsAt)
-    if (at < historyStart) for (const { labels } of alerts) begin(LabelSet.fromRecord(labels), at)
+    if (at < historyStart) for (const { labels } of alerts) begin(parseLabels(labels), at)
   }
   await scanEntries(history, { kinds, after: { at: historyStart, id: 0 }, to: now }, (entry) => {
     const { at, kind, alerts, details } = entry

@@ -1,6 +1,7 @@
 // Reads the entries that a report counts page by page, and gives them the labels of their alerts.
 
 import { LabelSet } from '../../../model/labels/label-set.ts'
+import { LabelSetParser } from '../../../model/labels/label-set-parser.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { HistoryKind, HistoryScan, ScannedColumns, ScannedIds, ScannedPage } from '../../history/history-entry.ts'
 import type { ReportSource } from '../report-source.ts'
@@ -24,6 +25,12 @@ export interface ScannedEntry {
   readonly details: string
 }
 
+/** Returns a function whose label sets share equal names and values. In a flood, that is most of them. */
+export function labelParser(): (labels: Readonly<Record<string, string>>) => LabelSet {
+  const parser = new LabelSetParser()
+  return (labels) => parser.intern(parser.parse(labels, 'keep') ?? LabelSet.empty)
+}
+
 /** Calls `onEntry` for each entry, oldest first. */
 export async function scanEntries(
   history: ReportSource['history'],
@@ -33,6 +40,8 @@ export async function scanEntries(
   const labels = new Map<number, LabelSet>()
   const groupKeys = new Map<number, string>()
   const labelsOf = (id: number): LabelSet => labels.get(id) ?? LabelSet.empty
+
+  const parseLabels = labelParser()
 
   async function fill<T>(
     cache: Map<number, T>,
@@ -48,9 +57,7 @@ export async function scanEntries(
   }
 
   for await (const { at, kind, alerts, group, receiver, integration, ended, details } of scanPages(history, query)) {
-    await fill(labels, { column: 'alerts', ids: alerts.flat() }, (text) =>
-      LabelSet.fromRecord(JSON.parse(text || '{}')),
-    )
+    await fill(labels, { column: 'alerts', ids: alerts.flat() }, (text) => parseLabels(JSON.parse(text || '{}')))
     await fill(groupKeys, { column: 'group', ids: group.filter((id) => id !== null) }, String)
     for (const [index, own] of alerts.entries()) {
       onEntry({

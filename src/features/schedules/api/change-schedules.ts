@@ -1,6 +1,7 @@
 // The handlers that change schedules. They respond when the change is on disk, and the silences have followed it.
 
 import { isDeepStrictEqual } from 'node:util'
+import { recordCost } from '../../../alerting/capacity/costs.ts'
 import type { Caller } from '../../../api/identity/caller.ts'
 import { type ApiResponse, errorResponse, jsonResponse, type Parsed } from '../../../api/response/api-response.ts'
 import { statusOfFailedWrite } from '../../../api/response/record-responses.ts'
@@ -77,6 +78,10 @@ export async function postSchedule(context: ChangeContext, body: WirePostableSch
       : postSchedule(context, body)
   if (store.get(id) === undefined && store.list().length >= maxSchedules)
     return errorResponse(400, `there are ${maxSchedules} schedules already: delete some`)
+  // A deleted schedule is kept for Undo, so their number limits no memory.
+  const sizeOf = (value: unknown): number => (value ? recordCost({ key: id, json: JSON.stringify(value) }) : 0)
+  const noRoom = deps.capacity?.refusesToEnter(sizeOf(next) - sizeOf(previous))
+  if (noRoom !== undefined) return errorResponse(400, noRoom)
   const schedule = store.nextVersion({ ...next, ...carried?.fields }, previous, carried?.lastUpdate)
   // Skips and edited silences come first, so that neither the runner nor a restart finds the version without them.
   const writes = previous && carried ? writeSkips(deps, previous, carried.skips) : []

@@ -1,5 +1,6 @@
 // The handlers that list schedules and their occurrences.
 
+import type { Capacity } from '../../../alerting/capacity/capacity.ts'
 import type { SilenceStore } from '../../../alerting/silences/silence-store.ts'
 import { type ApiResponse, errorResponse, jsonResponse, type Parsed } from '../../../api/response/api-response.ts'
 import { bodyOfTexts, jsonArray } from '../../../api/response/json-stream.ts'
@@ -23,6 +24,7 @@ import { parseRecurrence } from './posted-schedule.ts'
 /** What the handlers of schedules need. */
 export interface ScheduleDeps extends AdmissionDeps {
   readonly silences: Pick<SilenceStore, 'rows' | 'get' | 'hasExisted' | 'validate' | 'add'>
+  readonly capacity?: Pick<Capacity, 'refusesToEnter'> | undefined
   readonly schedules: {
     readonly store: ScheduleStore
     readonly runner: ScheduleRunner

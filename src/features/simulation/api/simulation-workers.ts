@@ -96,7 +96,7 @@ export type SimulationJobs = {
 
 /** What a job asks of the server. */
 export interface ServerCalls<Message> extends Pick<HistoryReader, 'search' | 'scan' | 'lookUp'> {
-  /** Returns the next alerts and silences, and at last an empty list. */
+  /** Returns the next alerts and silences, and at last an empty list. The call after that begins again. */
   current(): Promise<readonly CurrentItem[]>
   send(message: Message): Promise<void>
 }
@@ -198,10 +198,14 @@ export class SimulationWorkers implements AsyncDisposable {
 
   /** Returns the function that answers the calls of one job. Without a history, a search finds nothing. */
   answerCalls<Message>(onMessage?: (message: Message) => void): CallBack {
-    const pages = this.#currentPages()
+    let pages = this.#currentPages()
     const calls: Partial<ServerCalls<Message>> = {
       ...(this.#options.history ?? { search: async () => ({ entries: [] }) }),
-      current: async () => pages.next().value ?? [],
+      current: async () => {
+        const page = pages.next().value ?? []
+        if (page.length === 0) pages = this.#currentPages()
+        return page
+      },
       send: async (message) => onMessage?.(message),
     }
     return async (call) => {

@@ -96,8 +96,13 @@ export class DiskFiles {
 
   /** Begins to read a table with `nextRows`. Nothing may be written to its file until the last row is read. */
   readRows(survives: Durability, table: string): void {
-    this.#reading?.return(undefined)
+    this.stopReading()
     this.#reading = this.#get(survives).file.rows(table)
+  }
+
+  /** Ends `readRows` before the last row. */
+  stopReading(): void {
+    this.#reading?.return(undefined)
   }
 
   /** Returns no rows at the end. */
@@ -157,12 +162,16 @@ export class DiskFiles {
     return this.#get(survives).file.copy()
   }
 
+  setAside(survives: Durability, reason: string): void {
+    this.#get(survives).file.setAside(reason)
+  }
+
   quarantinedFiles(): readonly QuarantinedFile[] {
     return listQuarantinedFiles(this.#directory)
   }
 
   async close(): Promise<void> {
-    this.#reading?.return(undefined)
+    this.stopReading()
     for (const { file, checkpointer, intervalSync } of this.#files.values()) {
       checkpointer.close()
       await intervalSync?.close()

@@ -8,6 +8,8 @@ import type Database from 'better-sqlite3'
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { Clock } from '../../event-loop/clock.ts'
 import type { FileRecovery } from '../recovery/file-recovery.ts'
+import { quarantineFile } from '../recovery/quarantine-file.ts'
+import { deleteOldQuarantinedFiles } from '../recovery/quarantined-files.ts'
 import { StorageError, storageErrorOf } from '../storage-error.ts'
 import { openDirectory } from './data-directory.ts'
 import type { DataFile } from './data-files.ts'
@@ -136,6 +138,21 @@ export class SqliteFile {
       throw new StorageError('corrupt', `a part of ${this.path} cannot be read: check its disk`)
     } catch (thrown) {
       throw storageErrorOf(thrown, this.path)
+    }
+  }
+
+  /** See `Storage.setAside`. If the file cannot be renamed, it stays in use. */
+  setAside(reason: string): void {
+    const { bus, clock } = this.#options
+    try {
+      this.checkpoint()
+      const to = quarantineFile(this.path, clock.now())
+      this.#disconnect()
+      bus.emit({ type: 'storage quarantined', file: this.path, to, error: reason, isTooLarge: true })
+      for (const { path: file, bytes } of deleteOldQuarantinedFiles(dirname(this.path)))
+        bus.emit({ type: 'quarantined file deleted', file, bytes })
+    } catch (thrown) {
+      this.#fail(thrown, [])
     }
   }
 

@@ -65,6 +65,10 @@ class SqliteStorage implements Storage {
     return this.#disk.call('copy', survives)
   }
 
+  setAside(survives: Durability, reason: string): void {
+    this.#disk.callNow('setAside', survives, reason)
+  }
+
   quarantinedFiles(): readonly QuarantinedFile[] {
     return this.#disk.quarantinedFiles()
   }
@@ -109,16 +113,14 @@ class Database {
       })
     const removals = (keys: readonly string[]): readonly Change[] => keys.map((key) => ({ table: name, key }))
     this.#reconcilers.push(async () => {
-      const { rows, corrupt } = this.#decode(name, await this.#disk.call('allRows', this.#survives, name), options)
+      const corrupt: CorruptRow[] = []
+      const rows = [...this.#decode(name, await this.#disk.call('allRows', this.#survives, name), options, corrupt)]
       if (corrupt.length > 0) await this.#disk.call('quarantine', this.#survives, name, corrupt)
       return puts(options.reconcile?.(rows) ?? [])
     })
     return {
-      all: () => {
-        const { rows, corrupt } = this.#decode(name, this.#rowsOf(name), options)
-        if (corrupt.length > 0) this.#disk.callNow('quarantine', this.#survives, name, corrupt)
-        return rows
-      },
+      all: () => [...this.#each(name, options)],
+      each: () => this.#each(name, options),
       put: async (rows) => this.queue.push(puts(rows)),
       remove: async (keys) => this.queue.push(removals(keys)),
       commit: ({ collect, written }) =>
@@ -144,24 +146,30 @@ class Database {
     }
   }
 
-  *#rowsOf(table: string): Generator<ReadRow> {
+  *#each<T extends Row>(table: string, options: TableOptions<T>): Generator<T> {
+    const corrupt: CorruptRow[] = []
     this.#disk.callNow('readRows', this.#survives, table)
-    for (let rows = this.#disk.callNow('nextRows'); rows.length > 0; rows = this.#disk.callNow('nextRows')) yield* rows
+    let rows = this.#disk.callNow('nextRows')
+    try {
+      for (; rows.length > 0; rows = this.#disk.callNow('nextRows')) yield* this.#decode(table, rows, options, corrupt)
+    } finally {
+      if (rows.length > 0) this.#disk.callNow('stopReading')
+    }
+    if (corrupt.length > 0) this.#disk.callNow('quarantine', this.#survives, table, corrupt)
   }
 
-  #decode<T extends Row>(
+  /** Adds the rows that cannot be read to `corrupt`. */
+  *#decode<T extends Row>(
     table: string,
     read: Iterable<ReadRow>,
     options: TableOptions<T>,
-  ): { rows: T[]; corrupt: CorruptRow[] } {
-    const rows: T[] = []
-    const corrupt: CorruptRow[] = []
+    corrupt: CorruptRow[],
+  ): Generator<T> {
     for (const { row, isSound } of read) {
       const decoded = isSound ? decodeRow(row, options) : { reason: 'its checksum does not match' }
       if ('format' in decoded) throw newerFormatError(`the table ${table} of ${this.#path}`, decoded)
-      if ('row' in decoded) rows.push(decoded.row)
+      if ('row' in decoded) yield decoded.row
       else corrupt.push({ row, reason: decoded.reason })
     }
-    return { rows, corrupt }
   }
 }

@@ -15,6 +15,14 @@ export function conditionTexts(): Readonly<Record<ConditionName, ConditionText |
       title: t`Alerts are being rejected`,
       advice: t`No one is notified of these clients' alerts. Fix their address, scheme or credentials, or the web configuration. Until then, alerts that were firing keep firing.`,
     },
+    TocsinAlertFlood: {
+      title: t`Memory is full, so new alerts of a flood are refused`,
+      advice: t`No one is notified of the refused alerts. Fix their alerting rule, or give Tocsin more memory. A silence frees no memory.`,
+    },
+    TocsinNearCapacity: {
+      title: t`The memory for alerts is nearly full`,
+      advice: t`New alerts may soon be refused. Fix the alerting rule that sends the most, or give Tocsin more memory.`,
+    },
     TocsinWebConfigurationRefused: {
       title: t`The web configuration is invalid`,
       advice: t`The last valid one is still in effect, but the next start would fail. Fix the file. No reload is needed.`,

@@ -25,7 +25,7 @@ export function Problems() {
           text && (
             <Problem key={rule} severity={severity} title={text.title}>
               <p>{text.advice}</p>
-              <CardCode>{detail}</CardCode>
+              <CardCode wraps>{detail}</CardCode>
             </Problem>
           )
         )
@@ -122,11 +122,17 @@ export function Problems() {
         </Problem>
       )}
       {data.defaultExternalURL !== undefined && <LinkProblem url={data.defaultExternalURL} />}
-      {storage.quarantined.map(({ at, file, to, count, error, recoveredRows, uncertainRows }) => (
+      {storage.quarantined.map(({ at, file, to, count, error, isTooLarge, recoveredRows, uncertainRows }) => (
         <Problem
           key={JSON.stringify([file, to])}
           severity="warning"
-          title={count > 1 ? t`Damaged data was quarantined ${count} times` : t`Damaged data was quarantined`}
+          title={
+            isTooLarge
+              ? t`Not all stored alerts were loaded`
+              : count > 1
+                ? t`Damaged data was quarantined ${count} times`
+                : t`Damaged data was quarantined`
+          }
         >
           <p>
             <Trans>

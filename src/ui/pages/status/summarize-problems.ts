@@ -13,6 +13,8 @@ interface ProblemSources {
   readonly ignoredOverrides?: number
   /** The conditions that hold. */
   readonly rules?: readonly ConditionName[]
+  /** If memory is short: the name of the alert that takes the most. */
+  readonly alert?: string | undefined
   readonly config: Pick<WireOperation['config'], 'refused' | 'parts'>
 }
 
@@ -23,6 +25,7 @@ export function summarizeProblems({
   config,
   ignoredOverrides = 0,
   rules = [],
+  alert,
 }: ProblemSources): {
   readonly count: number
   readonly text: string
@@ -37,6 +40,11 @@ export function summarizeProblems({
   const has = (...some: readonly ConditionName[]): number => Number(some.some((rule) => rules.includes(rule)))
   const problems = [
     { count: has('TocsinAlertsRefused'), text: t`alerts are being rejected` },
+    {
+      count: has('TocsinAlertFlood'),
+      text: alert ? t`flood of ${alert}: new alerts refused` : t`memory full: new alerts refused`,
+    },
+    { count: has('TocsinNearCapacity'), text: alert ? t`memory nearly full: ${alert}` : t`memory nearly full` },
     { count: has('TocsinAlertsArriveEnded'), text: t`alerts arrive already expired` },
     { count: failing, text: plural(failing, { one: '# failing receiver', other: '# failing receivers' }) },
     {

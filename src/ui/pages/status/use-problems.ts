@@ -11,6 +11,7 @@ export function useProblems(): ReturnType<typeof summarizeProblems> {
     deadLetters: useDeadLetters().data?.length ?? 0,
     config,
     rules: problems.map(({ rule }) => rule),
+    alert: problems.find(({ alert }) => alert !== undefined)?.alert,
     ignoredOverrides: ignoredOverrides.length,
   })
 }

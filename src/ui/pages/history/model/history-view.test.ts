@@ -18,7 +18,7 @@ test.each<[string, string]>([
   ['?search=disk+full&receiver=team.db', 'text=disk full&receiver=team.db'],
   [
     '?show=failures',
-    'kind=attempt unanswered&kind=attempt failed&kind=notification failed&kind=config refused&kind=history incomplete',
+    'kind=attempt unanswered&kind=attempt failed&kind=notification failed&kind=config refused&kind=history incomplete&kind=alerts refused',
   ],
   ['?fingerprint=6bc9f93b02613edd', 'fingerprint=6bc9f93b02613edd'],
   ['?group_key={}:{a="b"}', 'group_key={}:{a="b"}'],

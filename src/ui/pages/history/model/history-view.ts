@@ -32,6 +32,7 @@ const kindsOfTopic: Readonly<Record<Exclude<HistoryTopic, 'everything'>, readonl
     'alert acknowledged',
     'acknowledgement ended',
     'escalation requested',
+    'alerts refused',
   ],
   notifications: [
     'notification sent',
@@ -50,7 +51,14 @@ const kindsOfTopic: Readonly<Record<Exclude<HistoryTopic, 'everything'>, readonl
     'attempt failed',
     'notification failed',
   ],
-  failures: ['attempt unanswered', 'attempt failed', 'notification failed', 'config refused', 'history incomplete'],
+  failures: [
+    'attempt unanswered',
+    'attempt failed',
+    'notification failed',
+    'config refused',
+    'history incomplete',
+    'alerts refused',
+  ],
   silences: [
     'silence created',
     'silence changed',

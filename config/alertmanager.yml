@@ -25,6 +25,8 @@ route:
     - matchers: [severity="warning"]
       receiver: webhook
       mute_time_intervals: [weekend]
+      # The webhook still learns that Friday's warning has resolved on Saturday.
+      notify_resolved_when_muted: true
 
 # A critical alert inhibits the warnings with the same name and cluster.
 inhibit_rules:

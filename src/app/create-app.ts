@@ -204,7 +204,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     // After a long downtime, the first flushes need the expired entries to send the ends of their alerts.
     const resumedAt = Math.max(coordinator.unconfirmed.receivingSince, startedAt + options.dispatch.startDelay)
     const hasResumed = clock.now() > resumedAt + second
-    void coordinator.gc().then(() => (hasResumed ? notificationLog.gc() : 0))
+    coordinator.gc()
+    if (hasResumed) void notificationLog.gc()
     installed.announce('maintain')
   })
   opened.defer(() => maintenance.cancel())

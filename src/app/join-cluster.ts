@@ -124,9 +124,7 @@ export function sharedTables(
   >,
 ): readonly SharedTable[] {
   const { bus, scheduler, records, alerts, coordinator } = parts
-  // The others have forgotten what has replaced an entry that has expired here, which would cause the end of its alerts
-  // to be sent again.
-  bus.on('running cluster joined', () => void parts.notificationLog.gc())
+  bus.on('running cluster joined', () => void parts.notificationLog.forgetExpired())
   const hasOthers = expectsOtherInstances({ cluster, engine })
   const groupsWithKey = (key: string) => coordinator.groupsWithKey(key)
   const hasRoom = (fingerprint: string) => parts.capacity.hasRoomForEnd(alerts.find(fingerprint))

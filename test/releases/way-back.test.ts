@@ -112,3 +112,65 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
   await Promise.all([post(current, 'BriefToOld'), post(old, 'BriefToNew'), post(old, 'ToOld'), post(current, 'ToNew')])
   await hasAll('firing', 'ToOld', 'ToNew', 'BriefToOld', 'BriefToNew')
 })
+
+test.for([
+  ['an upgrade', ['last'], ['today']],
+  ['a rollback', ['today'], ['last']],
+  ['the upgrade of one replica', ['last', 'last'], ['today', 'last']],
+  ['the rollback of one replica', ['today', 'today'], ['last', 'today']],
+] as const)('incidents that are owed before %s are closed after it', async ([, before, after], { skip }) => {
+  skip(!(await hasCommit(commit)), 'the clone does not have the commit of the release')
+  await using scratch = await scratchDirectory()
+  await using sink = await openWebhookSink()
+  await using started = new AsyncDisposableStack()
+  const configFile = await scratch.write(
+    'alertmanager.yml',
+    `
+route: { receiver: hook, group_by: [alertname], group_wait: 1s, group_interval: 1s, repeat_interval: 3s }
+receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
+`,
+  )
+  const programs = { last: (await sourcesOf(commit)).program, today: today.program }
+  const ports = await Promise.all(before.map(() => freePort()))
+  const start = async (version: keyof typeof programs, index: number) => {
+    const peers = ports.map((port) => `--cluster.peer=127.0.0.1:${port}`)
+    const flags = [`--cluster.listen-address=127.0.0.1:${ports[index]}`, ...peers, '--data.maintenance-interval=1s']
+    const options = { configFile, directory: `${scratch.path}/${index}`, flags, program: programs[version] }
+    return started.use(await startRouter('tocsin', options))
+  }
+  const routers = await Promise.all(before.map(start))
+  const inAnHour = new Date(Date.now() + 3_600_000)
+  const startsAt = new Date()
+  const post = (alertname: string, pod: string, endsAt: Date) =>
+    Promise.all(routers.map((each) => each.post('/api/v2/alerts', [{ labels: { alertname, pod }, startsAt, endsAt }])))
+  const closed = () =>
+    sink.arrivals.flatMap(({ payload }) =>
+      payload.status === 'resolved' ? payload.alerts.map(({ labels }) => labels.pod) : [],
+    )
+
+  await Promise.all([post('Replaced', 'first', inAnHour), post('Repaired', 'only', inAnHour)])
+  await expect.poll(() => new Set(sink.arrivals.map(({ payload }) => payload.groupKey)).size).toBe(2)
+  const matchers = [{ name: 'pod', value: '.+', isRegex: true }]
+  await routers[0]?.post('/api/v2/silences', {
+    matchers,
+    startsAt,
+    endsAt: inAnHour,
+    createdBy: 'ops',
+    comment: 'work',
+  })
+  // Until the entries of both groups have expired.
+  await sleep(10_000)
+  sink.delayResponses(60_000)
+  await post('Replaced', 'second', inAnHour)
+  await Promise.all([post('Replaced', 'first', new Date()), post('Repaired', 'only', new Date())])
+  await expect.poll(closed).toContain('only')
+  await sleep(2000)
+
+  await Promise.all(routers.map((each) => each[Symbol.asyncDispose]()))
+  const unanswered = closed().length
+  sink.delayResponses(0)
+  routers.splice(0, routers.length, ...(await Promise.all(after.map(start))))
+  await expect.poll(() => closed().slice(unanswered)).toEqual(['only'])
+  await post('Replaced', 'second', new Date())
+  await expect.poll(() => closed().slice(unanswered)).toEqual(['only', 'first'])
+})

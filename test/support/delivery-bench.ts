@@ -78,7 +78,6 @@ export function deliverySources({ storage = memoryStorage(), start = '10:00' } =
       })),
     withDeliveryHints: (notification) => notification,
     groupOf: ({ path }) => (path.kind === 'group' ? server.group : []),
-    endedAlertsOf: () => [],
     lastMinuteOnDuty: () => undefined,
     awaitsResend: (alert) => server.awaitsResend.includes(nameOf(alert)),
     isOutdated: (alert) => server.outdated.includes(nameOf(alert)),
@@ -138,7 +137,13 @@ export function queueBench(onChange: (notice: QueuedNotice) => void = () => {}, 
 export function chainBench(policies: readonly DeliveryPolicy[], sources = deliverySources()) {
   const { clock, alerts, server } = sources
   const rotas = new RotaStore({ ...sources, isAlone: () => true })
-  const chain = new DeliveryChain({ ...sources, rotas, random: () => 0.5, isAcknowledged: () => false })
+  const chain = new DeliveryChain({
+    ...sources,
+    rotas,
+    random: () => 0.5,
+    isAcknowledged: () => false,
+    endedAlertsOf: () => [],
+  })
   /** By receiver. With a promise, the webhook accepts a message when that resolves. */
   const answers: Record<string, 'works' | 'fails' | Promise<void>> = {}
   /** The accepted messages, such as `10:02 backup: A -B`. */

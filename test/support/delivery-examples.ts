@@ -97,7 +97,6 @@ export function currentStateOf(
     recheck: (copies) => copies.map(recheck),
     withDeliveryHints: (notification) => notification,
     groupOf: () => group,
-    endedAlertsOf: () => [],
     lastMinuteOnDuty: () => undefined,
     awaitsResend: () => false,
     isOutdated: () => false,

@@ -1,9 +1,11 @@
 // Makes a scenario from a seed. Every third seed is an ordinary night. Of the others, one in five has a model of
-// Prometheus and a downtime. Of the rest, an even seed is what people really run, and an odd one leaves out only about
-// half of the features and faults, so that the others meet often. Some of these have rotas.
+// Prometheus and a downtime, and one in ten disturbs the closing of a silenced incident. Of the rest, an even seed is
+// what people really run, and an odd one leaves out only about half of the features and faults, so that the others meet
+// often. Some of these have rotas.
 
 import { randomNumbers } from '../support/random.ts'
 import { Dice, hour, minute, type Tempo, tempos } from './dice.ts'
+import { closingScenario } from './generate-closing.ts'
 import { downtimeScenario } from './generate-downtime.ts'
 import { ordinaryNight } from './generate-night.ts'
 import { chooseFeatures, defaultTimers, withOneFault, withOnly } from './generate-realistic.ts'
@@ -18,6 +20,7 @@ export function generateScenario(seed: number, isRealTime = false): Scenario {
   const members = isRealTime || seed % 7 === 0 ? dice.pick([2, 2, 2, 3]) : 1
   if (seed % 3 === 0 && !isRealTime) return ordinaryNight(dice, members)
   if ([7, 8].includes(seed % 10) && !isRealTime) return downtimeScenario(dice)
+  if ([2, 9].includes(seed % 20) && !isRealTime) return closingScenario(dice)
   const tempo = isRealTime ? tempos.minutes : members > 1 ? tempos.peers : seed % 20 === 5 ? tempos.days : tempos.hours
   const hasRotas = [4, 13, 14].includes(seed % 20) && !isRealTime
   const isRealistic = seed % 2 === 0 && !isRealTime

@@ -30,21 +30,39 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   },
   'an incident stays open if its last alert resolves while suppressed': {
     seed: 1,
-    file: 'alerting/flush/open-incidents.ts',
-    right: 'if (!route.closesSuppressedIncidents) return',
-    wrong: 'return',
+    file: 'alerting/pipeline/resolved-when-muted.ts',
+    right: "if (!route.closesSuppressedIncidents) return 'never'",
+    wrong: "return 'never'",
   },
   'a chat gets a suppressed resolution in a mute time': {
     seed: 3,
-    file: 'alerting/flush/open-incidents.ts',
-    right: 'keepsIncidents(integration.name) ||',
-    wrong: 'true ||',
+    file: 'alerting/pipeline/resolved-when-muted.ts',
+    right: '|| keepsIncidents(muted.name)',
+    wrong: '|| true',
   },
   'a pager gets no suppressed resolution in a mute time': {
     seed: 78,
-    file: 'alerting/flush/open-incidents.ts',
-    right: 'keepsIncidents(integration.name) ||',
+    file: 'alerting/pipeline/resolved-when-muted.ts',
+    right: '|| keepsIncidents(muted.name)',
     wrong: '',
+  },
+  'a page is not sent again after a late resolution': {
+    seed: 322,
+    file: 'alerting/delivery/retries/final-resolution.ts',
+    right: 'if (paged.length > 0) group.flushSoon()',
+    wrong: '',
+  },
+  'an entry is not saved before it expires': {
+    seed: 142,
+    file: 'alerting/notification-log/expired-entries.ts',
+    right: 'untilNextFlush + hour',
+    wrong: '-hour',
+  },
+  'withheld alerts are not shared': {
+    seed: 922,
+    file: 'alerting/closing/withheld-alerts.ts',
+    right: 'lacked.slice(0, maxShared)',
+    wrong: '[]',
   },
   'a resolution without a response hides the next outage': {
     seed: 295,
@@ -77,7 +95,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: "...rechecked[next++], verdict: 'passes'",
   },
   'what a digest has left out counts as notified': {
-    seed: 89,
+    seed: 83,
     file: 'alerting/delivery/digests/correct-log.ts',
     right: "entry.source?.isNew ? 'nothing' : undefined",
     wrong: 'undefined',
@@ -138,7 +156,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   },
   'a former member of a rota gets no resolution': {
     seed: 64,
-    file: 'alerting/flush/retired-paths.ts',
+    file: 'alerting/closing/incident-closer.ts',
     right: 'if (pending.length === 0) return true',
     wrong: 'return true',
   },
@@ -215,7 +233,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'return undefined',
   },
   'an explanation of the future changes the notification log': {
-    seed: 82,
+    seed: 1,
     file: 'alerting/explain/forecast.ts',
     right: 'hasResolved &&= isPostponed',
     wrong: `if (target.last && at > this.#snapshot.now)

@@ -36,7 +36,7 @@ export async function play(scenario: Scenario, options: PlayOptions = {}): Promi
     world,
     hasHistory,
     directory: scratch.path,
-    receivers: new Receivers(options.onOutput),
+    receivers: new Receivers(options.onOutput, scenario.slowness),
     errors: [],
   }
   using player = new Player({ ...around, random: randomNumbers(1), onOutput: options.onOutput })

@@ -7,14 +7,14 @@ import { readMessage } from './read-message.ts'
 import { retryAfter } from './scenario.ts'
 import { type AnswerRule, type Message, splitAddress } from './trace.ts'
 
-const slowness = 6000
-
 export class Receivers {
   readonly messages: Message[] = []
   readonly rules: AnswerRule[] = []
   readonly #onOutput: ((line: string) => void) | undefined
+  readonly #slowness: number
 
-  constructor(onOutput?: (line: string) => void) {
+  constructor(onOutput?: (line: string) => void, slowness = 6) {
+    this.#slowness = slowness * 1000
     this.#onOutput = onOutput
   }
 
@@ -49,7 +49,7 @@ export class Receivers {
         }
         if (typeof answer === 'number') return respond(answer)
         signal.addEventListener('abort', () => resolve(undefined))
-        if (answer === 'slow') clock.at(clock.now() + slowness, () => respond(200))
+        if (answer === 'slow') clock.at(clock.now() + this.#slowness, () => respond(200))
       })
     return {
       network: {

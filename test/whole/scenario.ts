@@ -13,6 +13,10 @@ export interface Scenario {
   readonly prometheus?: PrometheusSetup
   /** The value of --dispatch.start-delay. */
   readonly startDelay?: number
+  /** The value of --data.maintenance-interval. In a cluster, the default is two minutes. */
+  readonly maintenanceInterval?: number
+  /** How long a `slow` answer takes. The default is 6. */
+  readonly slowness?: number
   /** Whether the members of a rota have one account at each service, and so one list of incidents. */
   readonly sharesAccounts?: boolean
   readonly steps: readonly Step[]

@@ -4,7 +4,7 @@ import type { RecordRow } from '../../platform/records/record-row.ts'
 
 /** The collections that have a record for each alert, group or notification. */
 const perAlert =
-  /^(?:alert ends|escalations|escalation waits|expired log entries|outbox|passed on|rate-limits|undelivered)\//
+  /^(?:alert ends|escalations|escalation waits|expired log entries|outbox|passed on|rate-limits|undelivered|withheld alerts)\//
 
 /** The deletions of these are as many as the alerts, whoever has made the records. */
 const deletedPerAlert =
@@ -29,7 +29,7 @@ export function concernsKnown({ key, json }: RecordRow, isKnown: (name: string) 
   const [collection = ''] = key.split('/', 1)
   if (json === '') return false
   // Their keys begin with that of their group.
-  if (collection === 'expired log entries' || collection === 'undelivered')
+  if (['expired log entries', 'undelivered', 'withheld alerts'].includes(collection))
     return key.matchAll(/\}/g).some(({ index }) => isKnown(key.slice(collection.length + 1, index + 1)))
   // A notice is about no stored alert, and the counts of a rate limit are as few as the limit allows.
   if (collection === 'rate-limits' || (collection === 'outbox' && !json.includes('"origin":'))) return true

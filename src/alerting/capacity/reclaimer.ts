@@ -98,8 +98,8 @@ export class Reclaimer implements CapacityClient {
   }
 
   #hasGroup(key: string): boolean {
-    const { generation, openIncidents } = this.#options.context()
-    return generation.dispatcher.groupsWithKey(key).length > 0 || openIncidents.has(key)
+    const { generation, closer } = this.#options.context()
+    return generation.dispatcher.groupsWithKey(key).length > 0 || closer.withheld.get(key) !== undefined
   }
 
   #schedule(): void {
@@ -142,7 +142,7 @@ export class Reclaimer implements CapacityClient {
 
   *#releaseAlerts(isWanted: (alert: Alert) => boolean): Generator<void, void, void> {
     const { capacity, context } = this.#options
-    const { alerts, clock, deliveries, openIncidents } = context()
+    const { alerts, clock, deliveries, closer } = context()
     const isInGroup = ({ labels }: Alert): boolean =>
       context()
         .generation.dispatcher.groupsOf(labels)
@@ -156,7 +156,7 @@ export class Reclaimer implements CapacityClient {
     }
     if (candidates.length === 0) return
     // This is read only now, because an alert gets here when it leaves its group.
-    const awaited = new Set([...openIncidents.fingerprints(), ...deliveries.heldFingerprints()])
+    const awaited = new Set([...closer.withheld.fingerprints(), ...deliveries.heldFingerprints()])
     for (const alert of candidates) {
       const { fingerprint } = alert.labels
       if (this.#state === 'stopped') return

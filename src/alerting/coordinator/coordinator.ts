@@ -2,7 +2,7 @@
 // notification log do not depend on the configuration, so the coordinator receives them as options. Alertmanager's
 // config/coordinator.go has the same job.
 
-import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import type { Alert } from '../../model/alert.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { holdAfterFreeze, minLongFreeze } from '../../model/longest-waits.ts'
@@ -21,11 +21,11 @@ import type { LoadScope } from '../config/load-config.ts'
 import { newlyRefused, statusOf } from '../config/parts/part-snapshots.ts'
 import type { DeliveryChain } from '../delivery/delivery-chain.ts'
 import type { Recipient } from '../delivery/retries/delivery-loops.ts'
-import { markAtStart } from '../delivery/withheld-resolutions.ts'
 import type { DispatcherOptions } from '../dispatch/dispatcher.ts'
 import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
 import type { GroupTimers } from '../dispatch/group-timers.ts'
 import { Placements } from '../dispatch/placements.ts'
+import type { GroupAssignment } from '../dispatch/plan-adoption.ts'
 import type { Escalator } from '../escalation/escalator.ts'
 import type { FlushContext, SharedServices } from '../flush/flush-context.ts'
 import { flushGroup } from '../flush/flush-phases.ts'
@@ -96,7 +96,9 @@ export class Coordinator {
     this.unconfirmed = this.#services.unconfirmed
     this.#restoredRoutes = new RestoredRoutes({ notificationLog, records, retention })
     notificationLog.retainWhile((entry) => !!this.#context && isStillNeeded(entry, this.#context, clock.now()))
-    alerts.setReferenceSource(() => this.#alertsInGroups()?.union(new Set(this.#services.openIncidents.fingerprints())))
+    alerts.setReferenceSource(() =>
+      this.#alertsInGroups()?.union(new Set(this.#services.closer.withheld.fingerprints())),
+    )
     clock.onSuspension((length) => {
       const frozenAt = clock.now() - length
       // The time in which the process is frozen does not count towards the start delay.
@@ -159,9 +161,9 @@ export class Coordinator {
       const recipients = known.get(group) ?? [
         ...this.deliveries.rotaDelivery.recipientsOf(snapshotOf(group, now)),
         ...(this.escalator.of(group)?.recipients() ?? []),
-        ...this.#services.retiredPaths
-          .recipientsOf(snapshotOf(group, now))
-          .map((each) => ({ ...each, isRetired: true })),
+        ...this.#services.closer.incidents
+          .retired(snapshotOf(group, now))
+          .flatMap(({ recipients }) => recipients.map((each) => ({ ...each, isRetired: true }))),
       ]
       known.set(group, recipients)
       return recipients
@@ -187,15 +189,13 @@ export class Coordinator {
 
   /**
    * Deletes the acknowledgements and escalations of alerts that no longer exist, which a crash or a reload can leave
-   * behind. Await this before `NotificationLog.gc`, which deletes entries that may be needed for a resolution.
+   * behind.
    */
-  async gc(): Promise<void> {
+  gc(): void {
     // An alert for which there is no room here may still fire.
-    const hasAllAlerts = !this.#options.capacity?.refusals.incompleteNames.size
-    if (hasAllAlerts) this.acknowledgements.gc()
-    if (this.#options.turns.settling?.() !== undefined) return
-    if (hasAllAlerts) void this.escalator.gc()
-    await this.#services.openIncidents.gc(this.#options.scheduler.startJob())
+    if (this.#options.capacity?.refusals.incompleteNames.size) return
+    this.acknowledgements.gc()
+    if (this.#options.turns.settling?.() === undefined) void this.escalator.gc()
   }
 
   /** Stops flushing groups and retrying notifications. Current attempts continue until `close`. */
@@ -205,7 +205,7 @@ export class Coordinator {
     this.#reclaimer?.stop()
     this.#services.endedSilences[Symbol.dispose]()
     this.#services.handovers.stop()
-    this.#services.openIncidents.stop()
+    this.#services.closer.withheld.stop()
     this.deliveries.stop()
     this.#loaded?.dispatcher.stop()
   }
@@ -348,7 +348,9 @@ export class Coordinator {
   /** Connects the groups to the phases of a flush, and to the delivery. */
   #dispatcherOptions(): Omit<DispatcherOptions, 'route'> {
     const { bus, clock, groupTimers: timers, retention, turns } = this.#options
-    const { deliveries, escalator, openIncidents, retiredPaths } = this.#services
+    const { closer, deliveries, escalator } = this.#services
+    const snapshotFor = ({ route, labels, alert }: GroupAssignment, key = groupKeyFor(route, labels)) =>
+      snapshotOf({ route, key, labels, alerts: [alert] }, clock.now())
     return {
       bus,
       clock,
@@ -357,23 +359,19 @@ export class Coordinator {
       delayedUntil: () => this.#startAt,
       heldUntil: () => this.#heldUntil,
       notify: (notification, group) => flushGroup(notification, group, this.flushContext),
-      onResolved: (alerts, group) => openIncidents.keep(alerts, group),
+      onResolved: (alerts, group) => closer.withheld.keep(alerts, group),
       onGroupStop: (group) => {
         deliveries.rotaDelivery.release(group)
-        retiredPaths.release(group)
         escalator.stopped(group)
-        openIncidents.groupStopped(group)
+        closer.groupStopped(group)
       },
       settling: () => turns.settling?.(),
       restoredAt: (route) => this.#restoredRoutes.timeOf(route),
-      hasNotified: (key, { route, labels, alert }) => {
-        const snapshot = snapshotOf({ route, key, labels, alerts: [alert] }, clock.now())
-        return deliveries.rotaDelivery.openAlerts(snapshot).size > 0 || retiredPaths.hasPendingResolution(snapshot)
+      hasNotified: (key, assignment) => {
+        const snapshot = snapshotFor(assignment, key)
+        return deliveries.rotaDelivery.openAlerts(snapshot).size > 0 || closer.incidents.hasRetiredOpen(snapshot)
       },
-      isPendingOnRetiredPath: ({ route, labels, alert }) => {
-        const group = { route, key: groupKeyFor(route, labels), labels, alerts: [alert] }
-        return retiredPaths.hasPendingResolution(snapshotOf(group, clock.now()))
-      },
+      isPendingOnRetiredPath: (assignment) => closer.incidents.hasRetiredOpen(snapshotFor(assignment)),
     }
   }
 
@@ -396,9 +394,9 @@ export class Coordinator {
       next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now, placements),
     )
     if (replaced === undefined) {
-      this.#markMissedResolutions(now)
+      this.#services.closer.markMissed(this.#alertsInGroups())
       this.unconfirmed.started([...next.dispatcher.groups()])
-      this.#services.openIncidents.start()
+      this.#services.closer.withheld.start()
     }
     this.#services.handovers.check()
     if (capacity === undefined) return
@@ -410,16 +408,5 @@ export class Coordinator {
       context: () => this.flushContext,
     })
     capacity.serve(this.#reclaimer)
-  }
-
-  /** Marks the log entries whose alerts have resolved without a notification: see `markAtStart`. */
-  #markMissedResolutions(now: Instant): void {
-    const { alerts, notificationLog } = this.#options
-    const inGroups = this.#alertsInGroups()
-    const labelsOf = (fingerprint: Fingerprint): LabelSet | undefined => {
-      const alert = alerts.find(fingerprint)
-      return alert && (inGroups?.has(fingerprint) || !isResolvedAt(alert, now)) ? alert.labels : undefined
-    }
-    markAtStart(labelsOf, { notificationLog, loops: this.deliveries.loops })
   }
 }

@@ -7,6 +7,7 @@ import type { Instant } from '../../model/time/instant.ts'
 import type { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
 import { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { Capacity } from '../capacity/capacity.ts'
+import { IncidentCloser } from '../closing/incident-closer.ts'
 import type { CurrentState } from '../delivery/current-state.ts'
 import { DeliveryChain, type DeliveryChainOptions } from '../delivery/delivery-chain.ts'
 import type { Group } from '../dispatch/group.ts'
@@ -17,9 +18,7 @@ import { lastMinuteOnDuty } from '../flush/end-of-duty.ts'
 import type { FlushContext, SharedServices } from '../flush/flush-context.ts'
 import { flushStep } from '../flush/flush-phases.ts'
 import { Handovers } from '../flush/handovers.ts'
-import { OpenIncidents } from '../flush/open-incidents.ts'
 import { alertsInGroupOf, recheckAlerts } from '../flush/recheck-alerts.ts'
-import { RetiredPaths } from '../flush/retired-paths.ts'
 import type { Generation } from '../generation/generation.ts'
 import { RotaStore } from '../rotas/rota-store.ts'
 import { matchRoutes } from '../routing/route.ts'
@@ -28,7 +27,10 @@ import { ExpectedSilences } from '../silences/expected-silences.ts'
 import { UnconfirmedAlerts, type UnconfirmedAlertsOptions } from '../unconfirmed/unconfirmed-alerts.ts'
 
 export interface ServiceOptions
-  extends Omit<DeliveryChainOptions, 'currentState' | 'startAt' | 'isAcknowledged' | 'rotas' | 'incompleteNames'>,
+  extends Omit<
+      DeliveryChainOptions,
+      'currentState' | 'endedAlertsOf' | 'startAt' | 'isAcknowledged' | 'rotas' | 'incompleteNames'
+    >,
     Pick<EscalatorOptions, 'scheduler' | 'isAlone' | 'peerTimeout'>,
     Pick<UnconfirmedAlertsOptions, 'storage' | 'startedAt' | 'startAt'>,
     Pick<SharedServices, 'silences' | 'traceFlush'> {
@@ -54,7 +56,7 @@ interface Owner {
 
 /** Nothing is sent until the coordinator has loaded a configuration. */
 export function createServices(options: ServiceOptions, owner: Owner): SharedServices {
-  const { alerts, bus, clock, isAlone, notificationLog, records, retention, silences, slowMatches } = options
+  const { alerts, bus, clock, isAlone, records, retention, silences, slowMatches } = options
   const { current, startAt } = owner
   const expectedSilences = new ExpectedSilences(silences)
   const endedSilences = new EndedSilences({ bus, clock, silences, expectedSilences, slowMatches })
@@ -62,19 +64,7 @@ export function createServices(options: ServiceOptions, owner: Owner): SharedSer
   const deliveries = createDeliveries(options, owner, rotas)
   const acknowledgements = createAcknowledgements(options, owner)
   const escalator = createEscalator(options, owner, { acknowledgements, deliveries, rotas })
-  const retiredPaths = new RetiredPaths({ bus, notificationLog, deliveries, current })
-  const openIncidents = new OpenIncidents({
-    alerts,
-    bus,
-    clock,
-    current,
-    deliveries,
-    notificationLog,
-    records,
-    retention,
-    retiredPaths,
-    startAt,
-  })
+  const closer = new IncidentCloser({ ...options, current, deliveries, startAt })
   const handovers = new Handovers({ bus, clock, rotas, current, onChange: () => deliveries.resolveFallbacks() })
   const unconfirmed = createUnconfirmed(options, owner)
   return {
@@ -93,8 +83,7 @@ export function createServices(options: ServiceOptions, owner: Owner): SharedSer
     expectedSilences,
     escalator,
     handovers,
-    openIncidents,
-    retiredPaths,
+    closer,
     rotas,
     unconfirmed,
   }
@@ -126,6 +115,7 @@ function createDeliveries(options: ServiceOptions, owner: Owner, rotas: RotaStor
     startAt: owner.startAt,
     incompleteNames: options.capacity?.refusals.incompleteNames,
     isAcknowledged: (notification) => owner.services().acknowledgements.covers(notification),
+    endedAlertsOf: (notification) => owner.services().closer.endedAlertsOf(notification),
     currentState: createCurrentState(options, owner),
   })
 }
@@ -144,7 +134,6 @@ function createCurrentState(options: ServiceOptions, { services, context, curren
     recheck: (copies, scopeOf) => recheckAlerts(copies, scopeOf, context()),
     withDeliveryHints: (notification) => withDeliveryHints(notification, context()),
     groupOf: (notification) => alertsInGroupOf(notification, current().dispatcher),
-    endedAlertsOf: (notification) => services().openIncidents.endedAlertsOf(notification),
     lastMinuteOnDuty: (notification, dueAt) =>
       lastMinuteOnDuty(notification, dueAt, { timeIntervals: current().config.timeIntervals, rotas: services().rotas }),
     awaitsResend: ({ labels }) => {

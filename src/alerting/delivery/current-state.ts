@@ -54,11 +54,6 @@ export interface CurrentState {
   /** Returns the alerts of the notification's group, or no alerts if the group no longer exists. */
   groupOf(notification: Notification): Iterable<Alert>
   /**
-   * Returns all resolved alerts of the notification's group, including the suppressed ones that have left it. Returns
-   * none while one of its alerts fires, or if its route sets `notify_resolved_when_muted`.
-   */
-  endedAlertsOf(notification: Notification): readonly Alert[]
-  /**
    * If the notification's route is muted at `dueAt`, or its rota member is off call then, returns the time a minute
    * before that duty ends: 16:59 for office hours until 17:00. Of several active times, the last one counts. Undefined
    * if the receiver is on duty at `dueAt`, or if that minute has begun.

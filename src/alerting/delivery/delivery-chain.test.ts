@@ -1,10 +1,8 @@
 import { expect, test } from 'vitest'
 import {
   type Answer,
-  accepted,
   currentStateOf,
   db1,
-  db1Resolved,
   entryWith,
   failed,
   fallbackPath,
@@ -13,7 +11,6 @@ import {
   hook,
   refused,
   setUpDelivery,
-  stepPath,
 } from '../../../test/support/delivery-examples.ts'
 import { memoryStorage } from '../../../test/support/storage/memory-storage.ts'
 import { at } from '../../../test/support/times-of-day.ts'
@@ -35,6 +32,7 @@ function setUp(answers: readonly Answer[] = [], policies: readonly DeliveryPolic
   const alerts = new AlertStore({ clock, bus, storage, gcInterval: hour, perAlertnameLimit: 0 })
   void alerts.put([db1])
   const chain = new DeliveryChain({
+    endedAlertsOf: () => [],
     clock,
     bus,
     notificationLog,
@@ -61,19 +59,6 @@ test.each([
   const { chain, notificationLog } = setUp()
   await notificationLog.importEntries([entryWith([db1], { groupKey: keyOf(path) })])
   expect(chain.receiversWithIncidents({ hasRotas })).toEqual(expected)
-})
-
-test.each([
-  ['of the group', groupPath, true],
-  ['of a step', stepPath, false],
-])('a withheld resolution is not settled while an attempt %s has the alert as firing', async (_, path, isOwn) => {
-  const { chain, answer } = setUp(['hangs'])
-  const group = {}
-  const withhold = () => chain.withhold(flushOf([db1Resolved]), [db1Resolved], group)
-  void chain.loops.notify(flushOf([db1], { path }), isOwn ? group : {})
-  expect(withhold()).toBe(false)
-  await answer(accepted)
-  expect(withhold()).toBe(true)
 })
 
 test('a notice leaves the outbox as soon as its dead letter is sent', async () => {

@@ -2,17 +2,14 @@
 // reload, so that a notification that is being retried is neither lost nor sent twice.
 
 import type { Integration } from '../../integrations/integration.ts'
-import type { Alert } from '../../model/alert.ts'
 import { pathOfKey } from '../../model/delivery-path.ts'
 import type { DeliveryPolicy, DeliveryState } from '../../model/delivery-policy.ts'
 import type { Notice } from '../../model/notice.ts'
-import { firingIn, type Notification } from '../../model/notification.ts'
 import { membersOf } from '../../model/rota.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { LogEntry } from '../notification-log/log-entry.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
 import type { CurrentState } from './current-state.ts'
-import type { GroupHandle } from './delivery-layer.ts'
 import type { DeliverySources } from './delivery-sources.ts'
 import { DeliveryStatuses } from './delivery-status.ts'
 import { OpenDigests } from './digests/open-digests.ts'
@@ -25,10 +22,9 @@ import { prepareWithGroup, recheckNotification, withoutSuppressed } from './rech
 import { DeliveryLoops, type DeliveryOptions } from './retries/delivery-loops.ts'
 import type { Redelivery } from './retries/redelivery.ts'
 import { RotaDelivery } from './rotas/rota-delivery.ts'
-import { markUnsent, markWithheld } from './withheld-resolutions.ts'
 
 export type DeliveryChainOptions = DeliverySources &
-  Omit<DeliveryOptions, 'endedAlertsOf' | 'hold' | 'prepare' | 'refresh' | 'withoutSuppressed' | 'statusesOf'> & {
+  Omit<DeliveryOptions, 'hold' | 'prepare' | 'refresh' | 'withoutSuppressed' | 'statusesOf'> & {
     readonly rotas: RotaStore
   }
 
@@ -62,7 +58,7 @@ export class DeliveryChain {
       turns,
       hold: (...update) => this.rateLimits.hold(...update),
       statusesOf: (...target) => this.statuses.of(...target),
-      endedAlertsOf: (notification) => currentState.endedAlertsOf(notification),
+      endedAlertsOf: options.endedAlertsOf,
       prepare: (waiting) => prepareWithGroup(waiting, currentState),
       withoutSuppressed: (waiting) => withoutSuppressed(waiting, currentState),
       refresh: (waiting) => {
@@ -151,24 +147,6 @@ export class DeliveryChain {
       ...this.#queue.receiversOfDigests(),
       ...this.#openDigests.receivers(),
     ]
-  }
-
-  /**
-   * Records that alerts have resolved while they were suppressed: see `markWithheld`. Returns false if an attempt under
-   * way has an alert as firing that no longer is. That attempt will overwrite the log entry, so the next flush must
-   * record it again.
-   */
-  withhold(flushed: Notification, withheld: readonly Alert[], group: GroupHandle): boolean {
-    markWithheld(flushed, withheld, { notificationLog: this.#options.notificationLog, loops: this.loops })
-    const own = this.loops.targetsOf(flushed, group).flatMap(({ activity }) => activity?.attempt?.notification ?? [])
-    const underWay = [...own, ...this.loops.indirectAttemptsOf(flushed.path.group)]
-    return underWay.every((attempt) => firingIn(attempt).isSubsetOf(firingIn(flushed)))
-  }
-
-  /** See the function `markUnsent`. */
-  markUnsent(flushed: Notification, passed: Notification): void {
-    const { notificationLog, retention } = this.#options
-    markUnsent(flushed, passed, { notificationLog, loops: this.loops }, retention)
   }
 
   /** Returns the fingerprints of the alerts that wait for a digest. */

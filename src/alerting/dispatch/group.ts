@@ -32,9 +32,9 @@ export interface GroupOwner {
   /** Runs the phases of a flush (flush/flush-phases.ts). Resolves with true if nothing is left to deliver. */
   notify(notification: Notification, group: Group): Promise<boolean>
   /** Called when the `timer` of the group has changed. */
-  onTimerChange(group: Group): void
+  onTimerChange?(group: Group): void
   /** Called when resolved alerts have left the group, because the receiver was notified or needed no notification. */
-  onResolved(alerts: readonly Alert[], group: Group): void
+  onResolved?(alerts: readonly Alert[], group: Group): void
   /** Called when the group has stopped because its last alert has left. */
   onEmpty(group: Group): void
   /** Called when the group has stopped for any reason. */
@@ -220,7 +220,7 @@ export class Group {
     if (this.#isStopped || this.#nextFlush <= latest) return
     this.#flushTimer?.cancel()
     this.#flushAt(latest)
-    this.#owner.onTimerChange(this)
+    this.#owner.onTimerChange?.(this)
   }
 
   /** If the last flush was not delivered, notifies the receiver again without waiting for the next flush. */
@@ -251,7 +251,7 @@ export class Group {
     // Timers run on the monotonic clock, so the flush is as far away as before. Only its wall-clock time changes.
     this.#nextFlush += by
     this.#resolvedNotifiedThrough += by
-    this.#owner.onTimerChange(this)
+    this.#owner.onTimerChange?.(this)
   }
 
   /** Stops all flushes and retries. An attempt that is under way is allowed to finish. */
@@ -315,7 +315,7 @@ export class Group {
 
   async #notify(notification: Notification): Promise<void> {
     this.#isDelivered = false
-    this.#owner.onTimerChange(this)
+    this.#owner.onTimerChange?.(this)
     this.#inFlight++
     let isDelivered = false
     try {
@@ -333,7 +333,7 @@ export class Group {
     }
     const isLatest = notification.flush === this.#flushes
     if (isLatest) this.#isDelivered = isDelivered
-    this.#owner.onTimerChange(this)
+    this.#owner.onTimerChange?.(this)
   }
 
   #takeSnapshot(now: Instant): Notification {
@@ -349,7 +349,7 @@ export class Group {
     const resolved = alerts.filter((alert) => isResolvedAt(alert, now))
     if (resolved.length === 0) return
     for (const alert of resolved) this.#removeUnlessUpdated(alert)
-    this.#owner.onResolved(resolved, this)
+    this.#owner.onResolved?.(resolved, this)
   }
 
   /**

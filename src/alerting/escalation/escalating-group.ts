@@ -390,7 +390,7 @@ export class EscalatingGroup {
     return results
   }
 
-  /** Ends the retries of the steps that a reload has removed. `RetiredPaths` closes their incidents. */
+  /** Ends the retries of the steps that a reload has removed. `IncidentCloser` closes their incidents. */
   #releaseRemovedSteps(): void {
     const ids = new Set(this.steps.map(({ id }) => id))
     for (const [id, delivery] of this.#deliveries) {

@@ -276,7 +276,7 @@ function* explainDestinations(
   about: LabelSet,
   sources: ExplanationSources,
 ): Chunked<readonly ExplainedDestination[]> {
-  const { deliveries, acknowledgements, openIncidents, rotas, at } = sources
+  const { deliveries, acknowledgements, closer, rotas, at } = sources
   const { notification: passed } = previewStages(snapshot, { at }, sources)
   const duty = rotas.dutyAt(snapshot.receiver, addressedAt)
   const forecaster = flushes && new Forecaster(snapshot, { ...flushes, duty }, sources)
@@ -295,7 +295,7 @@ function* explainDestinations(
       targets: yield* mapChunked(targets, function* (target) {
         const status = target.deliveryStatusOf(about)
         const update = deliveries.loops.updateFor(passed, target)
-        const isClosed = openIncidents.expectedAt(at, { ...snapshot, groupKey }, target).length > 0
+        const isClosed = closer.expectedAt(at, { ...snapshot, groupKey }, target).length > 0
         const own = index === 0 ? forecaster : undefined
         const nearest = own && isForeseeable ? yield* around(at, own, own.flushes(target, about)) : undefined
         return {

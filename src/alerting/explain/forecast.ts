@@ -225,7 +225,7 @@ export class Forecaster {
     at: Instant,
     { target, about }: { readonly target: Recipient; readonly about: LabelSet | undefined },
   ): Generator<Forecast> {
-    const alerts = this.#context.openIncidents.expectedAt(at, this.#snapshot, target)
+    const alerts = this.#context.closer.expectedAt(at, this.#snapshot, target)
     if (alerts.some(({ labels }) => labels.equals(about ?? labels)))
       yield { at, by: 'flush', reason: 'all alerts resolved' }
   }

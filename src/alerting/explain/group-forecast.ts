@@ -29,11 +29,11 @@ export function flushesOf(group: Group, { clock, startAt, escalator, handovers }
 /** Returns when a group's receiver gets its next message. Undefined if none is expected, or the group is too large. */
 export function nextNotification(group: Group, now: Instant, context: FlushContext): Instant | undefined {
   if (group.size > maxForecastAlerts) return undefined
-  const { deliveries, rotas, retiredPaths } = context
+  const { deliveries, rotas, closer } = context
   const snapshot = snapshotOf(group, now)
   const firstMessageAt = (at: Instant): Instant | undefined => {
     const duty = rotas.dutyAt(snapshot.receiver, at)
-    const forMember = duty ? retiredPaths.asSentToMember(snapshot, group, at) : snapshot
+    const forMember = duty ? closer.incidents.forNewMember(snapshot, group, at) : snapshot
     const forecaster = new Forecaster(forMember, { ...flushesOf(group, context), duty }, context)
     const [own] = deliveries.rotaDelivery.destinationsOf({ ...snapshot, now: at }, group)
     const times = own?.targets.flatMap((target) => runSync(forecaster.next(target))?.at ?? []) ?? []

@@ -7,6 +7,7 @@ import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
+import type { IncidentCloser } from '../closing/incident-closer.ts'
 import type { DeliveryChain } from '../delivery/delivery-chain.ts'
 import type { Group } from '../dispatch/group.ts'
 import type { Escalator } from '../escalation/escalator.ts'
@@ -17,8 +18,6 @@ import type { ExpectedSilences } from '../silences/expected-silences.ts'
 import type { SilenceStore } from '../silences/silence-store.ts'
 import type { UnconfirmedAlerts } from '../unconfirmed/unconfirmed-alerts.ts'
 import type { Handovers } from './handovers.ts'
-import type { OpenIncidents } from './open-incidents.ts'
-import type { RetiredPaths } from './retired-paths.ts'
 
 /** The parts of the server that outlive a reload. */
 export interface SharedServices {
@@ -34,8 +33,7 @@ export interface SharedServices {
   readonly escalator: Escalator
   readonly rotas: RotaStore
   readonly handovers: Handovers
-  readonly retiredPaths: RetiredPaths
-  readonly openIncidents: OpenIncidents
+  readonly closer: IncidentCloser
   readonly deliveries: DeliveryChain
   /** Stores a firing alert of the group for which there was no room. Returns false if there is none. */
   readonly addMissingAlert: (group: Group) => boolean

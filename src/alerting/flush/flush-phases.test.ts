@@ -3,6 +3,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { FlushBench } from '../../../test/support/flushes.ts'
 import { addressedTo } from '../../model/notification.ts'
+import { IncidentCloser } from '../closing/incident-closer.ts'
 import { Fallbacks } from '../delivery/fallbacks/fallbacks.ts'
 import { DeliveryLoops } from '../delivery/retries/delivery-loops.ts'
 import { Sender } from '../delivery/retries/sender.ts'
@@ -14,7 +15,6 @@ import { Pipeline } from '../pipeline/pipeline.ts'
 import { UnconfirmedAlerts } from '../unconfirmed/unconfirmed-alerts.ts'
 import type { Delivered, FlushContext } from './flush-context.ts'
 import { flushGroup, flushStep } from './flush-phases.ts'
-import { RetiredPaths } from './retired-paths.ts'
 
 /** Returns the phases and the layers that one flush passes, in order. */
 async function phasesOf(flush: (bench: FlushBench, context: FlushContext) => Delivered): Promise<readonly string[]> {
@@ -32,7 +32,7 @@ async function phasesOf(flush: (bench: FlushBench, context: FlushContext) => Del
     leaveResolutionsToDuplicate: vi.spyOn(Dispatcher.prototype, 'groupsWithKey'),
     prepareFlush: vi.spyOn(Generation.prototype, 'renderRouteLabels'),
     postponeResolutions: vi.spyOn(UnconfirmedAlerts.prototype, 'waitsUntil'),
-    resolveRetiredPaths: vi.spyOn(RetiredPaths.prototype, 'sendResolutions'),
+    resolveRetiredPaths: vi.spyOn(IncidentCloser.prototype, 'atFlush'),
     removeSuppressed: vi.spyOn(Pipeline.prototype, 'run'),
     RotaDelivery: vi.spyOn(RotaDelivery.prototype, 'notify'),
     Fallbacks: vi.spyOn(Fallbacks.prototype, 'notify'),

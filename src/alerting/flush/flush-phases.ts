@@ -81,7 +81,7 @@ function trace(notification: Notification, { traceFlush }: Flush, next: Next): D
   return traceFlush ? traceFlush(notification, () => next(notification)) : next(notification)
 }
 
-function resolveRetiredPaths(notification: Notification, { retiredPaths, group }: Flush, next: Next): Delivered {
+function resolveRetiredPaths(notification: Notification, { closer, group }: Flush, next: Next): Delivered {
   // The group's own flush takes care of the retired paths of its steps too.
-  return notification.path.step ? next(notification) : retiredPaths.sendResolutions(notification, group, next)
+  return notification.path.step ? next(notification) : closer.atFlush(notification, group, next)
 }

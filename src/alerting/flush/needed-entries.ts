@@ -21,7 +21,7 @@ export function isStillNeeded(entry: LogEntry, context: FlushContext, now: Insta
     const isNeverRepeated =
       outlastsRepeats({ path, hasLinks, notifyResolvedWhenMuted }) ||
       repeatInterval + groupInterval >= retention ||
-      // If a reload has put a rota in place of the entry's receiver, `RetiredPaths` needs the entry.
+      // If a reload has put a rota in place of the entry's receiver, `IncidentCloser` needs the entry.
       generation.config.rotas.has(receiver)
     // A resolved alert counts for one more `group_interval`, in which a flush sends its resolution.
     const firing = Iterator.from(alerts).filter((alert) => !isResolvedAt(alert, now - groupInterval))

@@ -1,10 +1,9 @@
 // The phase that runs the pipeline, which removes inhibited, muted and silenced alerts. It also adds the delivery hints
 // to what is left. A forecast gets the same result from `previewStages`.
 
-import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Notification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import { addResolved } from '../pipeline/resolved-when-muted.ts'
+import { addResolved, closingTime } from '../pipeline/resolved-when-muted.ts'
 import type { StageObservers } from '../pipeline/stage.ts'
 import { withDeliveryHints } from './delivery-hints.ts'
 import type { Delivered, Flush, FlushContext, Next } from './flush-context.ts'
@@ -19,11 +18,9 @@ export interface StageResult {
 
 /** If all alerts are suppressed, ends the flush, and also the retries of the group's previous flush. */
 export function removeSuppressed(flushed: Notification, flush: Flush, next: Next): Delivered {
-  const { generation, deliveries, group } = flush
+  const { closer, generation, deliveries, group } = flush
   const { notification, isPostponed } = addResolvedAndHints(flushed, generation.pipeline.run(flushed), flush)
-  const withheld = withheldResolutions(flushed, notification)
-  const isRecorded = withheld.length === 0 || deliveries.withhold(flushed, withheld, group)
-  deliveries.markUnsent(flushed, notification)
+  const isRecorded = closer.afterStages(flushed, notification, group)
   if (notification.alerts.length === 0) {
     deliveries.rotaDelivery.drop(group)
     return Promise.resolve(isRecorded && !isPostponed)
@@ -46,16 +43,10 @@ export function previewStages(
 }
 
 function addResolvedAndHints(flushed: Notification, passed: Notification, context: FlushContext): StageResult {
-  const { alerts, isPostponed } = flushed.notifyResolvedWhenMuted
-    ? addResolved(flushed, { passed: passed.alerts, open: context.deliveries.rotaDelivery.openAlerts(flushed) })
-    : { alerts: passed.alerts, isPostponed: false }
+  const { alerts, isPostponed } =
+    closingTime(flushed) === 'at a flush'
+      ? addResolved(flushed, { passed: passed.alerts, open: context.deliveries.rotaDelivery.openAlerts(flushed) })
+      : { alerts: passed.alerts, isPostponed: false }
   const notification = alerts === passed.alerts ? passed : { ...passed, alerts }
   return { notification: withDeliveryHints(notification, context), isPostponed }
-}
-
-/** Returns the resolved alerts that a stage has removed. */
-function withheldResolutions({ alerts, now }: Notification, passed: Notification): readonly Alert[] {
-  if (passed.alerts.length === alerts.length) return []
-  const passing = new Set(passed.alerts)
-  return alerts.filter((alert) => isResolvedAt(alert, now) && !passing.has(alert))
 }

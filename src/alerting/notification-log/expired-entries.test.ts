@@ -7,7 +7,8 @@ import { EventBus } from '../../model/events/event-bus.ts'
 import { day, hour } from '../../model/time/instant.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { RecordStore } from '../../platform/records/record-store.ts'
-import { ExpiredEntries } from './expired-entries.ts'
+import type { ExpiredEntries } from './expired-entries.ts'
+import { entryKey } from './log-entry.ts'
 import { NotificationLog } from './notification-log.ts'
 
 const groupKey = '{}:{}'
@@ -20,12 +21,14 @@ async function setUp() {
   const shared = { clock, bus: new EventBus(), storage: memoryStorage(), retention: 5 * day }
   const notificationLog = new NotificationLog(shared)
   const records = new RecordStore(shared)
-  const expired = new ExpiredEntries({ ...shared, notificationLog, records })
+  let isOwed: boolean | undefined = true
+  notificationLog.keepOwed({ ...shared, records, scheduler: new FairScheduler(clock), isOwed: () => isOwed })
+  const expired = notificationLog.expired as ExpiredEntries
   const send = (firing: readonly string[]) =>
     notificationLog.record({ groupKey, integration, at: clock.now(), firing, resolved: [], repeatInterval: hour })
-  const maintainAfter = async (hours: number, isNeeded = true) => {
+  const maintainAfter = async (hours: number, isNeeded: boolean | null = true) => {
     await clock.advanceTo(noon + hours * hour)
-    await expired.update(() => isNeeded, clock.now(), new FairScheduler(clock).startJob())
+    isOwed = isNeeded ?? undefined
     await notificationLog.gc()
   }
   await send([fingerprint])
@@ -37,7 +40,7 @@ test('an expired entry is not in the log, until it is restored with its alerts a
   const { notificationLog, expired } = await setUp()
   expect(notificationLog.last(groupKey, integration)).toBeUndefined()
   expect(expired.last(groupKey, integration)?.statusOf(labelsOf('A'))).toBe('firing')
-  expired.restore(groupKey, integration)
+  expired.restore(entryKey(groupKey, integration))
   expect(notificationLog.last(groupKey, integration)?.allResolvedWhileSuppressed).toBe(true)
 })
 
@@ -53,4 +56,10 @@ test('it is deleted when no resolution is owed any more', async () => {
   const { expired, maintainAfter } = await setUp()
   await maintainAfter(4, false)
   expect(expired.last(groupKey, integration)).toBeUndefined()
+})
+
+test('it stays while it is not known whether a resolution is owed', async () => {
+  const { expired, maintainAfter } = await setUp()
+  await maintainAfter(4, null)
+  expect(expired.last(groupKey, integration)?.has('firing')).toBe(true)
 })

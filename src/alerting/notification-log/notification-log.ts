@@ -12,6 +12,7 @@ import type { RowMeter, Storage } from '../../platform/storage/storage.ts'
 import { StorageError } from '../../platform/storage/storage-error.ts'
 import { type Reloadable, WriteBehindTable } from '../../platform/storage/write-behind-table.ts'
 import { expiryOf } from './entry-expiry.ts'
+import { ExpiredEntries, type ExpiredEntriesOptions } from './expired-entries.ts'
 import { LastNotification } from './last-notification.ts'
 import { entryFormat, entryKey, entryVersion, type LogEntry } from './log-entry.ts'
 
@@ -67,6 +68,8 @@ export interface LogMeter extends RowMeter<LogEntry> {
 }
 
 export class NotificationLog implements AsyncDisposable {
+  /** See `keepOwed`. */
+  expired: ExpiredEntries | undefined
   readonly #clock: Clock
   readonly #bus: EventBus
   readonly #retention: Duration
@@ -160,6 +163,7 @@ export class NotificationLog implements AsyncDisposable {
     const entry = this.#entryFor(delivered)
     this.#entries.set(entry)
     this.#listener(entry.key)
+    if (this.expired?.saved.isEmpty === false) void this.expired.saved.delete(entry.key)
     await withTimeout(maxWriteTime, this.#flush(), this.#clock)
   }
 
@@ -176,9 +180,9 @@ export class NotificationLog implements AsyncDisposable {
     return true
   }
 
-  /** Adds an entry that `gc` has deleted. The other instances do not get it, because it has expired. */
-  restore(entry: LogEntry): void {
-    this.#entries.set(entry)
+  /** From now on, an entry moves to `expired` instead of being deleted, if its resolution is still owed. */
+  keepOwed(options: ExpiredEntriesOptions): void {
+    this.expired = new ExpiredEntries(this.#entries, options)
   }
 
   /** Deletes an entry before it expires, to free its memory. */
@@ -288,6 +292,15 @@ export class NotificationLog implements AsyncDisposable {
 
   /** Deletes expired entries, unless they are still needed. Resolves with their number. */
   async gc(): Promise<number> {
+    await this.expired?.update(this.#clock.now())
+    return this.forgetExpired()
+  }
+
+  /**
+   * Like `gc`, for an instance that joins a running cluster. The others have saved what is owed. Any other entry that
+   * has expired here may have been replaced there, and would cause its resolution to be sent again.
+   */
+  async forgetExpired(): Promise<number> {
     const now = this.#clock.now()
     let removed = 0
     for (const entry of this.#entries.values()) {

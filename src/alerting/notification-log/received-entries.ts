@@ -6,7 +6,7 @@ import type { LogEntry } from './log-entry.ts'
 import type { NotificationLog } from './notification-log.ts'
 
 /** Each correction of an entry makes it one millisecond younger. It is no new notification. */
-const maxCorrections: Duration = 10
+export const maxCorrections: Duration = 10
 
 /** Calls `listener` with each received entry about a notification that was made or held at `since` or later. */
 export function onReceivedNotification(

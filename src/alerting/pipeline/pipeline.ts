@@ -7,7 +7,7 @@ import type { EventBus } from '../../model/events/event-bus.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Notification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import { addResolved } from './resolved-when-muted.ts'
+import { addResolved, closingTime } from './resolved-when-muted.ts'
 import { runStages, type Stage, type StageObservers } from './stage.ts'
 import { createStages, type StageSources } from './stages.ts'
 
@@ -65,7 +65,7 @@ export class Pipeline {
   /** Returns the alerts that may be sent, without emitting an event. It does not check what a receiver already has. */
   unsuppressed(notification: Notification): readonly Alert[] {
     const passed = runStages(this.#stages, notification, {}).alerts
-    if (!notification.notifyResolvedWhenMuted) return passed
+    if (closingTime(notification) !== 'at a flush') return passed
     return addResolved(notification, { passed, open: new Set(notification.alerts) }).alerts
   }
 

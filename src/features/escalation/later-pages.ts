@@ -64,13 +64,13 @@ function groupsOf(labels: LabelSet, { generation }: FlushContext): readonly Grou
 
 /** Returns the first message with an alert to the receiver of a group's route, at `from` or later. */
 function firstPageFrom(from: Instant, group: Group, labels: LabelSet, context: FlushContext): Page | undefined {
-  const { clock, deliveries, retiredPaths, rotas } = context
+  const { clock, deliveries, closer, rotas } = context
   const snapshot = snapshotOf(group, clock.now())
   for (let start = from, count = 0; Number.isFinite(start) && count < maxShifts; count++) {
     const duty = rotas.dutyAt(snapshot.receiver, start)
     // With steps, the end of an acknowledgement pages whatever the member has got before.
     if (duty && group.route.escalate.length === 0 && hasShiftBefore(duty, snapshot.receiver, context)) return undefined
-    const forMember = duty ? retiredPaths.asSentToMember(snapshot, group, start) : snapshot
+    const forMember = duty ? closer.incidents.forNewMember(snapshot, group, start) : snapshot
     const forecaster = new Forecaster(forMember, { ...flushesOf(group, context), duty }, context)
     const [own] = deliveries.rotaDelivery.destinationsOf({ ...snapshot, now: start }, group)
     const times = own?.targets.map((target) => firstMessageFrom(from, forecaster, target, labels)) ?? []

@@ -48,13 +48,13 @@ const kinds = { named: 'notification sent', 'left out': 'alerts left out', held:
 /** Returns the alerts of this instance that an entry may list. The entry of a group has only their hashes. */
 function candidatesFor(last: LastNotification, { alerts, coordinator }: Sources): readonly LabelSet[] {
   const { path } = last
-  const { generation, openIncidents } = coordinator.flushContext
+  const { generation, closer } = coordinator.flushContext
   const found =
     path.kind === 'digest'
       ? last.digestFingerprints.flatMap((fingerprint) => alerts.find(fingerprint) ?? [])
       : [
           ...generation.dispatcher.groupsWithKey(path.group).flatMap((group) => [...group.alerts]),
-          ...openIncidents.withheldOf(path.group),
+          ...(closer.withheld.get(path.group)?.alerts ?? []),
         ]
   return [...new Map(found.map(({ labels }) => [labels.fingerprint, labels])).values()]
 }

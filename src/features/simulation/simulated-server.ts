@@ -91,11 +91,10 @@ export class SimulatedServer {
       slowMatches,
     }
     const notificationLog = new NotificationLog(shared)
-    every(
-      this.clock,
-      storeDefaults.maintenanceInterval,
-      () => void this.coordinator.gc().then(() => notificationLog.gc()),
-    )
+    every(this.clock, storeDefaults.maintenanceInterval, () => {
+      this.coordinator.gc()
+      void notificationLog.gc()
+    })
     this.#alerts = new AlertStore({
       ...shared,
       gcInterval: storeDefaults.alertGcInterval,

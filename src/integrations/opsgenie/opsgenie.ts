@@ -1,13 +1,20 @@
 // The Opsgenie integration: creates, updates and closes one Opsgenie alert for each group. Follows Alertmanager's
 // notify/opsgenie.
 
-import { afterEarlier, defineIntegration, type SendResult } from '../contract.ts'
-import { sendOnce } from '../http/over-http.ts'
+import { slowAfter } from '../../model/longest-waits.ts'
+import type { DeliveryProblem } from '../../model/notification.ts'
+import { withDeadline } from '../../platform/event-loop/clock.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
+import { type Attempt, afterEarlier, defineIntegration, type SendResult } from '../contract.ts'
+import { type RequestOutcome, sendOnce } from '../http/over-http.ts'
 import { withTrailingSlash } from '../http/request-url.ts'
 import { inheritSecret } from '../inherit-secret.ts'
 import { opsgenieGlobals } from './globals.ts'
 import { opsgenieRequests } from './requests.ts'
-import { opsgenieConfig } from './schema.ts'
+import { type OpsgenieConfig, opsgenieConfig } from './schema.ts'
+
+/** How often an update is retried after a status such as 503. Each retry repeats the creation, which alerts no one. */
+const updateRetries = 2
 
 export const opsgenie = defineIntegration({
   name: 'opsgenie',
@@ -31,13 +38,37 @@ export const opsgenie = defineIntegration({
     return { ...config, apiUrl: apiUrl && withTrailingSlash(apiUrl), apiKey, apiKeyFile }
   },
   compose: opsgenieRequests,
-  async send(attempt, requests) {
-    let outcome: SendResult | undefined
-    for (const request of requests) {
-      const { result } = await sendOnce(attempt, request, { name: 'opsgenie' })
-      if (!result.sent) return afterEarlier(outcome, result)
-      if (outcome === undefined || result.problems !== undefined) outcome = result
-    }
-    return outcome ?? { sent: true }
-  },
+  send,
 })
+
+const handling = { name: 'opsgenie' }
+
+/** An update that hangs must not make the notification look late. */
+function update(attempt: Attempt<OpsgenieConfig>, request: HttpRequest): Promise<RequestOutcome> {
+  return withDeadline(attempt.clock, slowAfter, 'the update has got no response', (signal) =>
+    sendOnce({ ...attempt, signal: AbortSignal.any([attempt.signal, signal]) }, request, handling),
+  )
+}
+
+/**
+ * The first request alerts someone, and the others only update its texts. If these fail, the notification still counts
+ * as sent. Otherwise, it would reach the fallback, and its alert would never be closed.
+ */
+async function send(attempt: Attempt<OpsgenieConfig>, requests: readonly HttpRequest[]): Promise<SendResult> {
+  const problems: DeliveryProblem[] = []
+  for (const [index, request] of requests.entries()) {
+    const { result, response } = await (index === 0 ? sendOnce(attempt, request, handling) : update(attempt, request))
+    if (result.sent) problems.push(...(result.problems ?? []))
+    else if (index === 0) return result
+    else if (result.retry && response && (attempt.delivery.failures ?? 0) < updateRetries)
+      return afterEarlier({ sent: true }, result)
+    else {
+      problems.push({
+        reason: result.reason,
+        error: `the alert was sent, but update_alerts has failed: ${result.error}`,
+      })
+      break
+    }
+  }
+  return { sent: true, ...(problems.length > 0 && { problems }) }
+}

@@ -262,7 +262,11 @@ test.each([mutedThen, activeThen])(
     const advice = /Replace this route .* the quiet times in (\w+) and no/.exec(
       await check(withRoute({ receiver: 'null', ...key })),
     )
-    const corrected = withRoute({ receiver: 'b', [advice?.[1] ?? 'no advice']: ['then'] })
+    const corrected = withRoute({
+      receiver: 'b',
+      [advice?.[1] ?? 'no advice']: ['then'],
+      notify_resolved_when_muted: false,
+    })
     expect(await check(corrected)).not.toContain('hint')
     await timeline(corrected)
       .at('10m', post(alert('Before', lasting)))

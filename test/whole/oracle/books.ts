@@ -5,7 +5,7 @@ import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { teams } from '../scenario.ts'
 import type { Message } from '../trace.ts'
 import type { AllowanceName } from './allowances.ts'
-import { routesOf, wayOf } from './answers.ts'
+import { chainOf, receiverOf, routesOf, wayOf } from './answers.ts'
 import type { Evidence } from './evidence.ts'
 import { mayBeSuppressedOn, type View } from './knowledge.ts'
 
@@ -29,6 +29,39 @@ export function* rightBooks(evidence: Evidence): Generator<string> {
       if (!evidence.allow(whyDropped(alert, message, views)))
         yield `${evidence.describe(message)} closes the incident in which ${alert} fires`
     }
+  }
+}
+
+/** Returns the resolution that a page has overtaken, and that the service may therefore have handled last. */
+export function lateEndOf({ troubled }: Evidence, page: Message): Message | undefined {
+  return troubled.find(
+    ({ endpoint, key, isFiring, isDigest, member, at, confirmedAt = 0 }) =>
+      !isFiring &&
+      !isDigest &&
+      page.isFiring &&
+      [endpoint, key, member].join() === [page.endpoint, page.key, page.member].join() &&
+      at < page.at &&
+      page.at < confirmedAt,
+  )
+}
+
+/** A page that has overtaken a resolution is sent once more, if its alerts go on firing. */
+export function* overtakingPagesAreRepeated(evidence: Evidence): Generator<string> {
+  for (const page of evidence.accepted) {
+    const from = lateEndOf(evidence, page)?.confirmedAt
+    if (from === undefined) continue
+    const to = Math.max(from, page.confirmedAt ?? from) + evidence.lag
+    const isDue = (view: View) =>
+      view.isUp &&
+      page.firing.some(
+        (alert) =>
+          view.firing.has(alert) && !routesOf(view.setup, alert).some((route) => mayBeSuppressedOn(view, alert, route)),
+      )
+    const isRepeat = ({ endpoint, key, at }: Message) => endpoint === page.endpoint && key === page.key && at >= from
+    const isHeld = chainOf(evidence.setupAt(from, page.member), receiverOf(page.endpoint))[0]?.limit !== undefined
+    const isRepeated = evidence.trace.messages.some((each) => isRepeat(each) && each.at <= to)
+    if (!isRepeated && !isHeld && evidence.viewsDuring(page.member, page.at, to).every(isDue))
+      yield `${evidence.describe(page)} has overtaken a resolution, and is not sent again by ${evidence.time(to)}`
   }
 }
 

@@ -197,12 +197,13 @@ function deadlineFor(
         event.at > at + 2 * setup.repeatInterval * 1000 &&
         event.at <= deadline,
     )
+    const isInTurn = evidence.restartsInTurn(since, deadline)
     const othersMayNotSend = evidence.views.some(
       (_, other) =>
         other !== member &&
         evidence
           .viewsDuring(other, since, deadline)
-          .some((view) => !view.isUp || view.isPartitioned || isExcused(view)),
+          .some((view) => (!view.isUp && !isInTurn) || view.isPartitioned || isExcused(view)),
     )
     if (hasForgotten && othersMayNotSend) return { at: deadline, allowance: 'the last notification is forgotten' }
     // As in Alertmanager, a member that has never had the alert, suppresses it, or is cut off from its sender, replaces
@@ -231,7 +232,8 @@ function deadlineFor(
       : [...between, ...everywhere.filter(({ isUp }) => isUp)]
     if (deciding.some(isExcused)) return { at: deadline, allowance: 'resolved while suppressed' }
     if (ways.size > 1) return { at: deadline, allowance: 'route removed' }
-    return { at: deadline, allowance: evidence.hasLostDisk(since, deadline) ? 'an instance decides alone' : undefined }
+    const isAlone = evidence.hasLostDisk(since, deadline) && !isInTurn
+    return { at: deadline, allowance: isAlone ? 'an instance decides alone' : undefined }
   }
   return undefined
 }

@@ -257,6 +257,26 @@ export class Evidence {
     )
   }
 
+  /**
+   * Whether the members have only restarted in turn during a period. Each could then get the whole state from another,
+   * even with an empty disk.
+   */
+  restartsInTurn(from: number, to: number): boolean {
+    const { events } = this.trace
+    const isSteady = (member: number, since: number, until: number) =>
+      this.viewsDuring(member, since, until).every((view) => view.isUp && !view.isPartitioned) &&
+      !events.some((each) => each.type === 'stopped' && each.member === member && since <= each.at && each.at <= until)
+    return (
+      !this.allDuring(from, to).some(({ isPartitioned }) => isPartitioned) &&
+      events.every((stop, index) => {
+        if (stop.type !== 'stopped' || stop.at > to) return true
+        const start = events.slice(index).find((each) => each.type === 'started' && each.member === stop.member)
+        const backAt = start?.at ?? to
+        return backAt < from || this.views.some((_, other) => isSteady(other, stop.at - this.lag, backAt + this.lag))
+      })
+    )
+  }
+
   /** A kill that is followed by a start at the same time shows in no view. */
   isKilled(member: number, from: number, to: number): boolean {
     return this.trace.events.some(

@@ -5,6 +5,7 @@ import { missingHeartbeat, type Setup, teams } from '../scenario.ts'
 import { isInDoubt, type Message } from '../trace.ts'
 import type { AllowanceName } from './allowances.ts'
 import { areGrouped, chainOf, integrationOf, receiverOf, routesOf, stepsOf, wayOf } from './answers.ts'
+import { lateEndOf } from './books.ts'
 import { changesRotas, type Evidence, names } from './evidence.ts'
 import { mayBeSuppressedOn, type View } from './knowledge.ts'
 import { mayHaveLongGap } from './waits.ts'
@@ -35,6 +36,7 @@ export function* nothingTwice(evidence: Evidence): Generator<string> {
       !hasChange(message, previous) &&
       !isPromised(evidence, message, previous) &&
       !contradictsDoubtfulEnd(evidence, message, previous) &&
+      !(message.isFiring && (lateEndOf(evidence, previous)?.confirmedAt ?? Number.POSITIVE_INFINITY) <= message.at) &&
       !evidence.allow(whyRepeated(evidence, message, previous))
     )
       yield `${evidence.describe(message)} repeats ${evidence.describe(previous)}`

@@ -3,7 +3,7 @@
 import { isOrdinaryNight } from '../complexity.ts'
 import { describeMessage, type Trace } from '../trace.ts'
 import { type Allowance, type AllowanceName, allowances } from './allowances.ts'
-import { rightBooks } from './books.ts'
+import { overtakingPagesAreRepeated, rightBooks } from './books.ts'
 import { whatWasOpenedIsClosed } from './closed.ts'
 import { configuredTimes } from './configured-times.ts'
 import { Evidence } from './evidence.ts'
@@ -38,6 +38,7 @@ const graveChecks: Checks = {
   'the times and limits of the configuration hold': configuredTimes,
   'what was opened is closed': whatWasOpenedIsClosed,
   "a pager's books are right": rightBooks,
+  'a late resolution does not close a new incident': overtakingPagesAreRepeated,
   'the state is whole, and nothing comes back': wholeState,
   'a receiver that is back gets what has waited': promptRecovery,
   'an unanswered problem reaches each step on time': stepsOnTime,

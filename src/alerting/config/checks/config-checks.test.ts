@@ -639,6 +639,30 @@ describe('mistakes that would show only at night', () => {
     expect(await hintsOf(text)).toEqual(Array(count).fill(hint))
   })
 
+  test.each([
+    ['mute_time_intervals: [night]', '', 'webhook', 1],
+    ['active_time_intervals: [night]', '', 'webhook', 1],
+    ['mute_time_intervals: [night], receiver: rota', '', 'webhook', 1],
+    ['', '', 'webhook', 0],
+    ['mute_time_intervals: [night]', '', 'silent', 0],
+    ['mute_time_intervals: [night]', '', 'pagerduty', 0],
+    ['mute_time_intervals: [night], notify_resolved_when_muted: true', '', 'webhook', 0],
+    ['mute_time_intervals: [night]', 'notify_resolved_when_muted: false,', 'webhook', 0],
+  ])('a route with {%s} below {%s} to a %s gets %s hints about missed resolutions', async (own, root, name, count) => {
+    const text = `
+route: {receiver: ${name}, ${root} routes: [{matchers: [a=b], ${own}}]}
+receivers:
+  - {name: webhook, webhook_configs: [{url: 'http://h'}]}
+  - {name: silent, webhook_configs: [{url: 'http://h', send_resolved: false}]}
+  - {name: pagerduty, pagerduty_configs: [{routing_key: k}]}
+  - {name: rota, rota: {rotations: [{from: '2026-01-05 12:00', every: 1h, receivers: [pagerduty, webhook]}]}}
+time_intervals: [{name: night, time_intervals: [{${night}}]}]`
+    const about = (found: readonly string[]) => found.filter((each) => each.includes('is not told'))
+    const hint = expect.stringMatching(/^hint: .*"webhook".*notify_resolved_when_muted: true/)
+    expect(about(await hintsOf(text))).toEqual(Array(count).fill(hint))
+    expect(about(await warningsOf(text))).toEqual([])
+  })
+
   describe('a route to a receiver without integrations', () => {
     const pager = "{name: pager, webhook_configs: [{url: 'http://h'}]}"
     const withRoutes = (routes: string, { root = '', receiver = pager } = {}) => `

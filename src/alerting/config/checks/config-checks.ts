@@ -23,6 +23,7 @@ import { checkJsonBodies } from './json-bodies.ts'
 import { checkLabelNames } from './label-names.ts'
 import { checkMatcherSlips } from './matcher-slips.ts'
 import { checkIntervalZones } from './missing-locations.ts'
+import { checkMutedWebhooks } from './muted-webhooks.ts'
 import { checkReceiversInUse } from './receivers-in-use.ts'
 import { checkRetiredServices } from './retired-services.ts'
 import { checkRotationOrder } from './rotation-order.ts'
@@ -86,6 +87,7 @@ const hintChecks: readonly ConfigCheck[] = [
   checkIntervalZones,
   checkLastMinute,
   checkSwappedSeverities,
+  checkMutedWebhooks,
 ]
 
 /** The time of these grows much faster than the number of matchers. For bounded parts, only check-config runs them. */

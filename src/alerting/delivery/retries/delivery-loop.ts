@@ -64,7 +64,7 @@ export interface LoopDependencies extends Pick<DeliverySources, 'turns'> {
   /** A function for each loop of this integration that is backing off. A success calls them all, so that they retry. */
   readonly backoffs: Set<() => void>
   /** Called with each attempt that has begun. */
-  readonly onAttempt: (notification: Notification, attempt: Promise<unknown>) => void
+  readonly onAttempt: (outgoing: Outgoing, attempt: Promise<unknown>) => void
   /** Called when the loop has become idle. An idle loop has no state worth keeping, so its owner can drop it. */
   readonly onIdle: (loop: DeliveryLoop) => void
 }
@@ -140,7 +140,6 @@ export class DeliveryLoop {
   /** Whether the last back-off was cut short because the integration accepted another group's notification. */
   #wasHurried = false
   #running: Promise<void> = Promise.resolve()
-  #attempt: Promise<unknown> | undefined
   /** The queue slot for which the loop has waited, until it has compared again. */
   #admitted: QueueSlot | undefined
 
@@ -222,8 +221,8 @@ export class DeliveryLoop {
 
   /** Returns the attempt under way if its notification contains one of these alerts. */
   attemptWith(fingerprints: ReadonlySet<string>): Promise<unknown> | undefined {
-    const alerts = this.#state.name === 'sending' ? this.#state.current.outgoing.notification.alerts : []
-    return alerts.some(({ labels }) => fingerprints.has(labels.fingerprint)) ? this.#attempt : undefined
+    const { notification, attempt } = this.#current?.outgoing ?? {}
+    return notification?.alerts.some(({ labels }) => fingerprints.has(labels.fingerprint)) ? attempt : undefined
   }
 
   /** The number of notifications that the loop holds: at most two. */
@@ -406,15 +405,17 @@ export class DeliveryLoop {
       reason,
       added,
       logKey: outgoing.key,
+      ...(pending.attempts > 1 && { failures: pending.attempts - 1 }),
       ...(outgoing.progress && { progress: outgoing.progress }),
       ...(previous && { previous }),
       ...(lastNotified !== undefined && { lastNotified }),
       ...(returnedAt !== undefined && { returnedAt }),
     }
     const attempt = sender.attempt(delivery, slot, pending.attempts)
-    this.#attempt = attempt
-    this.#dependencies.onAttempt(notification, attempt)
+    outgoing.attempt = attempt
+    this.#dependencies.onAttempt(outgoing, attempt)
     const result = await attempt
+    outgoing.attempt = undefined
     this.#lastError = result.sent ? undefined : result.error
     outgoing.attempted(result)
     if (!result.sent) return this.#handleFailure(update, result, startedAt)

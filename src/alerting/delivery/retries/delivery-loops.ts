@@ -70,8 +70,8 @@ export class DeliveryLoops implements DeliveryLayer {
   readonly #resends = new Map<string, Promise<unknown>>()
   /** The remainders of mails that are being retried, by the same keys. */
   readonly #remainders = new Map<string, Remainder>()
-  /** The attempts of `closeIncident` that other messages wait for, by the same keys. */
-  readonly #closings = new Map<string, Promise<unknown>>()
+  /** The resolutions of `closeIncident` that are being sent, by the same keys. */
+  readonly #closings = new Map<string, FinalResolution>()
   /** For each integration, its `LoopDependencies.backoffs`. */
   readonly #backoffs = new Map<string, Set<() => void>>()
   /** The notifications that are being sent through a step, a rota or a fallback, by the keys of their groups. */
@@ -133,11 +133,9 @@ export class DeliveryLoops implements DeliveryLayer {
     return this.#loopFor(group, integration).notify(new Outgoing(notification, integration, this.#options))
   }
 
-  /** Like `notifyOne`, for the resolution of a group that has closed. */
+  /** Like `notifyOne`, for a resolution from `IncidentCloser`. */
   closeIncident(closing: Closing, handle: GroupHandle): Promise<boolean> {
-    return this.#loopFor(handle, closing.integration).notify(
-      new FinalResolution(closing, this.#options, this.#closings),
-    )
+    return this.#loopFor(handle, closing.integration).notify(new FinalResolution(closing, this.#options))
   }
 
   /** Whether an integration has `send_resolved: true`. Undefined if the configuration does not use the integration. */
@@ -321,7 +319,7 @@ export class DeliveryLoops implements DeliveryLayer {
   #conflictingAttemptOf({ key, integration, notification }: Outgoing): Promise<unknown> | undefined {
     const hasOthers = this.#resends.size + this.#remainders.size + this.#closings.size > 0
     const other = hasOthers
-      ? (this.#resends.get(key) ?? this.#remainders.get(key)?.attempt ?? this.#closings.get(key))
+      ? (this.#resends.get(key) ?? this.#remainders.get(key)?.attempt ?? this.#closings.get(key)?.holdBack())
       : undefined
     if (other !== undefined || notification.path.kind !== 'digest') return other
     const listed = new Set(listedIn(notification).map(({ labels }) => labels.fingerprint))
@@ -332,7 +330,14 @@ export class DeliveryLoops implements DeliveryLayer {
       .find((attempt) => attempt !== undefined)
   }
 
-  readonly #noteAttempt = (notification: Notification, attempt: Promise<unknown>): void => {
+  readonly #noteAttempt = (outgoing: Outgoing, attempt: Promise<unknown>): void => {
+    const { key, notification } = outgoing
+    const closing = this.#closings.size > 0 ? this.#closings.get(key) : undefined
+    if (closing !== undefined) closing.overtakenBy = attempt
+    if (outgoing instanceof FinalResolution) {
+      this.#closings.set(key, outgoing)
+      void attempt.then(() => this.#closings.get(key) === outgoing && this.#closings.delete(key))
+    }
     if (!isIndirect(notification.path)) return
     const { group } = notification.path
     const forget = (): void => {

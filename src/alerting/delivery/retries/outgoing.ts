@@ -51,7 +51,7 @@ export interface OutgoingSources
   readonly refresh: (waiting: Notification) => Notification
   /** Returns a notification without the alerts that have been suppressed since its flush. */
   readonly withoutSuppressed: (waiting: Notification) => Notification
-  /** See `CurrentState.endedAlertsOf`. */
+  /** See `IncidentCloser.endedAlertsOf`. */
   readonly endedAlertsOf: (notification: Notification) => readonly Alert[]
   /** Returns a promise to await before `refresh` or `withoutSuppressed`, or undefined if they can answer now. */
   readonly prepare: (waiting: Notification) => Promise<unknown> | undefined
@@ -77,7 +77,9 @@ export class Outgoing {
   readonly mayRetry: boolean = true
   /** Defined if a mail is retried for some of its recipients. */
   readonly progress: MailProgress | undefined
-  readonly #sources: OutgoingSources
+  /** The attempt under way. The delivery loop sets it. */
+  attempt: Promise<unknown> | undefined
+  protected readonly sources: OutgoingSources
   #notification: Notification
   #followsAlerts: boolean
   #isCompared = false
@@ -87,7 +89,7 @@ export class Outgoing {
   constructor(notification: Notification, integration: IntegrationRef, sources: OutgoingSources) {
     this.integration = integration
     this.key = entryKey(notification.groupKey, integration)
-    this.#sources = sources
+    this.sources = sources
     this.#notification = notification
     this.#followsAlerts = isFromOutbox(notification.path)
   }
@@ -111,12 +113,12 @@ export class Outgoing {
    */
   prepare(isFailing: boolean): Promise<unknown> | undefined {
     const readsAlerts = this.#followsAlerts || this.#isEscalatingRetry(isFailing)
-    return readsAlerts ? this.#sources.prepare(this.#notification) : undefined
+    return readsAlerts ? this.sources.prepare(this.#notification) : undefined
   }
 
   /** Call this before each comparison. Returns false if no alert is left. */
   refresh(): boolean {
-    if (this.#followsAlerts) this.#notification = this.#sources.refresh(this.#notification)
+    if (this.#followsAlerts) this.#notification = this.sources.refresh(this.#notification)
     return this.#notification.alerts.length > 0
   }
 
@@ -125,7 +127,7 @@ export class Outgoing {
    * someone has silenced its alerts at 10:02. These are left out. Returns a promise if there is anything to check.
    */
   leaveQueue(): Promise<void> | undefined {
-    const isRecent = this.#sources.clock.now() - this.#notification.now <= maxUncheckedAge
+    const isRecent = this.sources.clock.now() - this.#notification.now <= maxUncheckedAge
     return isRecent || this.#followsAlerts ? undefined : this.#dropSuppressed()
   }
 
@@ -136,17 +138,17 @@ export class Outgoing {
   isNeedless(isFailing: boolean): boolean {
     if (!this.#isEscalatingRetry(isFailing)) return false
     const firing = firingIn(this.#notification)
-    return firing.size > 0 && firing.isDisjointFrom(firingIn(this.#sources.refresh(this.#notification)))
+    return firing.size > 0 && firing.isDisjointFrom(firingIn(this.sources.refresh(this.#notification)))
   }
 
   /** Finds out what the integration has to be notified of. */
   compare({ sendResolved }: Pick<Sender, 'sendResolved'>): Comparison {
-    const { notificationLog, traceStage } = this.#sources
+    const { notificationLog, traceStage } = this.sources
     const notification = this.#notification
     const endSpan = traceStage?.('duplicate', notification)
     const entry = notificationLog.find(notification.groupKey, this.integration)
     const last = entry && new LastNotification(entry)
-    const isAcknowledged = this.#sources.isAcknowledged(notification)
+    const isAcknowledged = this.sources.isAcknowledged(notification)
     const stale = justResolved(last, notification)
     const context = { last, sendResolved, isAcknowledged, unsent: this.unsent() }
     const compared = without(stale, this.#withoutUnsent())
@@ -174,7 +176,7 @@ export class Outgoing {
    * must then compare again.
    */
   finishUnsent({ last, isAcknowledged, isOutdated, isPostponed }: Comparison): boolean {
-    const { bus, notificationLog } = this.#sources
+    const { bus, notificationLog } = this.sources
     const { notification, integration } = this
     const { now, repeatInterval } = notification
     // A repeat was due but is not sent, for example because the alerts are acknowledged. The entry must not expire.
@@ -196,7 +198,7 @@ export class Outgoing {
 
   /** Applies the receiver's rate limit: see `HoldUpdate`. */
   hold(update: NotificationUpdate): ReturnType<HoldUpdate> {
-    return this.#sources.hold(update, this.#notification, this.integration)
+    return this.sources.hold(update, this.#notification, this.integration)
   }
 
   /**
@@ -204,7 +206,7 @@ export class Outgoing {
    * may be killed after the service has handled the request.
    */
   attempting(alerts: readonly Alert[]): void {
-    const { notificationLog } = this.#sources
+    const { notificationLog } = this.sources
     const { groupKey, path, now } = this.#notification
     const resolved = isFromOutbox(path) ? [] : alerts.filter((alert) => isResolvedAt(alert, now))
     const last = resolved.length > 0 ? notificationLog.last(groupKey, this.integration) : undefined
@@ -216,7 +218,7 @@ export class Outgoing {
   /** Called with the result of each attempt. After a clear failure, undoes `attempting`. */
   attempted(result: AttemptResult): void {
     if (this.#resolving && !result.sent && !result.mayHaveArrived)
-      this.#sources.notificationLog.setMaybeResolved(this.key, this.#resolving, false)
+      this.sources.notificationLog.setMaybeResolved(this.key, this.#resolving, false)
     this.#resolving = undefined
   }
 
@@ -226,7 +228,7 @@ export class Outgoing {
     { hasLinks }: Pick<Sender, 'hasLinks'>,
     data: DeliveryData | undefined,
   ): Promise<void> {
-    const { clock, notificationLog, traceStage, incompleteNames } = this.#sources
+    const { clock, notificationLog, traceStage, incompleteNames } = this.sources
     const { groupKey, now: flushedAt, notifyResolvedWhenMuted, path, repeatInterval } = this.#notification
     const reported = resolved.length === 0 ? [] : alerts.filter((alert) => isResolvedAt(alert, flushedAt))
     const marked = incompleteNames?.size && firing.length > 0 ? withIncomplete(data, incompleteNames) : data
@@ -250,8 +252,8 @@ export class Outgoing {
   }
 
   async #dropSuppressed(): Promise<void> {
-    await this.#sources.prepare(this.#notification)
-    this.#notification = this.#sources.withoutSuppressed(this.#notification)
+    await this.sources.prepare(this.#notification)
+    this.#notification = this.sources.withoutSuppressed(this.#notification)
   }
 
   #isEscalatingRetry(isFailing: boolean): boolean {
@@ -266,7 +268,7 @@ export class Outgoing {
     const { groupKey, alerts, now } = this.#notification
     if (!this.#notification.notDue?.length || !this.#notification.path.step) return this.#notification
     const notDue = new Set(this.#notification.notDue)
-    const deliveryStatusOf = this.#sources.statusesOf(groupKey, this.integration)
+    const deliveryStatusOf = this.sources.statusesOf(groupKey, this.integration)
     const isUnsent = ({ labels }: Alert): boolean =>
       notDue.has(labels.fingerprint) && !firingMessage(deliveryStatusOf(labels))
     const hasFiring = alerts.some((alert) => !isResolvedAt(alert, now) && !isUnsent(alert))
@@ -284,7 +286,7 @@ export class Outgoing {
   #withWithheld(notification: Notification, last: LastNotification): Notification {
     const listed = new Set(notification.alerts.map(({ labels }) => labels.fingerprint))
     const withheld = last
-      .stillOpenAmong(this.#sources.endedAlertsOf(notification))
+      .stillOpenAmong(this.sources.endedAlertsOf(notification))
       .filter(({ labels }) => !listed.has(labels.fingerprint))
     const { marks } = notification.alerts[0] as Alert
     const marked = marks === undefined ? withheld : withheld.map((alert) => withMarks(alert, marks))
@@ -292,7 +294,7 @@ export class Outgoing {
   }
 
   #reportUnsentResolutions(last: LastNotification | undefined): void {
-    const { bus, statusesOf } = this.#sources
+    const { bus, statusesOf } = this.sources
     const { integration, notification } = this
     const { groupKey, alerts: all, now } = notification
     const resolved = all.filter((alert) => isResolvedAt(alert, now))

@@ -23,18 +23,12 @@ export class Remainder extends Outgoing {
   /** The result of the last attempt. */
   result: AttemptResult | undefined
   readonly #unsent: ReadonlySet<string>
-  #attempt: PromiseWithResolvers<void> | undefined
 
   constructor({ integration, notification, progress }: DeferredMail, sources: OutgoingSources) {
     super(notification, integration, sources)
     this.progress = progress
     this.#unsent = new Set(notification.alerts.map(({ labels }) => labels.fingerprint))
     this.followAlerts()
-  }
-
-  /** Resolves when the attempt under way has ended. Undefined if there is none. */
-  get attempt(): Promise<void> | undefined {
-    return this.#attempt?.promise
   }
 
   /** Leaves out the alerts that have joined the group since. Its next flush sends them to all recipients. */
@@ -56,14 +50,10 @@ export class Remainder extends Outgoing {
     return undefined
   }
 
-  override attempting(): void {
-    this.#attempt = Promise.withResolvers()
-  }
+  override attempting(): void {}
 
   override attempted(result: AttemptResult): void {
     this.result = result
-    this.#attempt?.resolve()
-    this.#attempt = undefined
   }
 
   override async record(): Promise<void> {}

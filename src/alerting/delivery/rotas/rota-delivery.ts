@@ -1,6 +1,6 @@
 // Sends the notifications for a rota to the member that is on call. To the rest of the delivery, a member is an
-// ordinary receiver, so the notification log, rate limits and fallbacks are the member's own. `RetiredPaths` closes the
-// incident of a member who has gone off call.
+// ordinary receiver, so the notification log, rate limits and fallbacks are the member's own. `IncidentCloser` closes
+// the incident of a member who has gone off call.
 
 import type { Alert } from '../../../model/alert.ts'
 import { type Destination, idOf, isFromOutbox } from '../../../model/delivery-path.ts'
@@ -9,6 +9,7 @@ import type { Instant } from '../../../model/time/instant.ts'
 import type { RotaStore } from '../../rotas/rota-store.ts'
 import type { DeliveryLayer, GroupHandle } from '../delivery-layer.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
+import { DestinationHandles } from '../destination-handles.ts'
 import type { DestinationStatus, Fallbacks } from '../fallbacks/fallbacks.ts'
 import { isResolutionPending } from '../pending-resolutions.ts'
 import type { Recipient } from '../retries/delivery-loops.ts'
@@ -21,11 +22,11 @@ export interface RotaDeliveryOptions extends Pick<DeliverySources, 'bus' | 'noti
 /** A notification for a receiver that is no rota passes unchanged to `Fallbacks`. */
 export class RotaDelivery implements DeliveryLayer {
   readonly #options: RotaDeliveryOptions
-  /** For each group of a rota, a `GroupHandle` for each member, by `idOf`. */
-  readonly #handles = new Map<GroupHandle, Map<string, { readonly groupKey: string }>>()
+  readonly #members: DestinationHandles
 
   constructor(options: RotaDeliveryOptions) {
     this.#options = options
+    this.#members = new DestinationHandles(options.fallbacks, options.bus)
   }
 
   /** Returns the notification as it goes to whoever is on call at its time. */
@@ -45,17 +46,18 @@ export class RotaDelivery implements DeliveryLayer {
   notify(notification: Notification, group: GroupHandle): Promise<boolean> {
     const { fallbacks } = this.#options
     const current = this.toOnCall(notification)
-    if (current === notification && !this.#handles.has(group)) return fallbacks.notify(notification, group)
-    const handle = current === notification ? group : this.#handleFor(current, group)
+    if (current === notification && !this.#members.of(group)) return fallbacks.notify(notification, group)
+    const handle = current === notification ? group : this.#members.open(group, current)
     // A retry for the day shift must not page it after the night shift has come on call.
-    for (const other of [group, ...this.#handlesOf(group)]) if (other !== handle) fallbacks.drop(other)
+    if (handle !== group) fallbacks.drop(group)
+    this.#members.drop(group, handle)
     return fallbacks.notify(current, handle)
   }
 
   /** Returns whoever is on call, followed by that receiver's fallbacks. See `Fallbacks.destinationsOf`. */
   destinationsOf(notification: Notification, group?: GroupHandle): readonly DestinationStatus[] {
     const current = this.toOnCall(notification)
-    const handle = current === notification ? group : group && this.#handles.get(group)?.get(idOf(current))
+    const handle = current === notification ? group : group && this.#members.of(group)?.get(idOf(current))
     return this.#options.fallbacks.destinationsOf(current, handle)
   }
 
@@ -84,27 +86,12 @@ export class RotaDelivery implements DeliveryLayer {
   }
 
   drop(group: GroupHandle): void {
-    for (const handle of [group, ...this.#handlesOf(group)]) this.#options.fallbacks.drop(handle)
+    this.#options.fallbacks.drop(group)
+    this.#members.drop(group)
   }
 
   release(group: GroupHandle): void {
-    const { fallbacks, bus } = this.#options
-    fallbacks.release(group)
-    for (const handle of this.#handlesOf(group)) {
-      fallbacks.release(handle)
-      bus.emit({ type: 'deliveries ended', groupKey: handle.groupKey })
-    }
-    this.#handles.delete(group)
-  }
-
-  #handlesOf(group: GroupHandle): Iterable<{ readonly groupKey: string }> {
-    return this.#handles.get(group)?.values() ?? []
-  }
-
-  #handleFor(notification: Notification, group: GroupHandle): GroupHandle {
-    const handles = this.#handles.get(group) ?? new Map<string, { readonly groupKey: string }>()
-    const handle = handles.get(idOf(notification)) ?? { groupKey: notification.groupKey }
-    this.#handles.set(group, handles.set(idOf(notification), handle))
-    return handle
+    this.#options.fallbacks.release(group)
+    this.#members.release(group)
   }
 }

@@ -2,8 +2,9 @@
 
 import { describe, expect, test } from 'vitest'
 import { FlushBench } from '../../../test/support/flushes.ts'
-import type { ConfigParts, YamlObject } from '../../../test/support/timeline/timeline-words.ts'
+import { type ConfigParts, webhook, type YamlObject } from '../../../test/support/timeline/timeline-words.ts'
 import type { Delivery } from '../../model/notification.ts'
+import { minute } from '../../model/time/instant.ts'
 
 const url = 'http://service.test/'
 const pagers = {
@@ -65,7 +66,6 @@ test.each([
 
 describe('an entry of the notification log that expires in a mute time', () => {
   const maintain = async (bench: FlushBench): Promise<number> => {
-    await bench.coordinator.gc()
     await bench.notificationLog.gc()
     return bench.notificationLog.size
   }
@@ -115,4 +115,18 @@ describe('an entry of the notification log that expires in a mute time', () => {
     await bench.until('13h')
     expect(bench.sent).toEqual([paged])
   })
+})
+
+test('a withheld resolution is noted again while a step is being sent its alert as firing', async () => {
+  const escalate = [{ after: '1m', receiver: 'b' }]
+  const bench = await FlushBench.start({ route: { escalate }, receivers: [webhook('b')] })
+  await bench.post('A')
+  await bench.until('1m')
+  bench.responseTime = minute
+  await bench.until('2m')
+  await bench.post('-A')
+  const isNoted = () => bench.context.closer.afterStages(bench.snapshot(), { ...bench.snapshot(), alerts: [] }, {})
+  expect(isNoted()).toBe(false)
+  await bench.until('3m')
+  expect(isNoted()).toBe(true)
 })

@@ -8,11 +8,11 @@ import { idOf, isSameStep } from '../../model/delivery-path.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { addressedTo, type DeliveryData, firingIn, type Notification } from '../../model/notification.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import { dueAlerts } from '../delivery/deduplication/notification-reason.ts'
+import type { DeliveryLoops, Target } from '../delivery/retries/delivery-loops.ts'
 import { LastNotification } from '../notification-log/last-notification.ts'
 import { entryKey } from '../notification-log/log-entry.ts'
 import type { NotificationLog } from '../notification-log/notification-log.ts'
-import { dueAlerts } from './deduplication/notification-reason.ts'
-import type { DeliveryLoops, Target } from './retries/delivery-loops.ts'
 
 interface Sources {
   readonly notificationLog: Pick<NotificationLog, 'correct' | 'indirectDestinationsOf' | 'entries'>
@@ -32,7 +32,7 @@ export function markWithheld(flushed: Notification, withheld: readonly Alert[], 
   // Without `send_resolved`, an entry also lists alerts that have resolved unsuppressed. If db-1 flaps while db-2 stays
   // down, db-1 must not be sent each time. So those alerts are marked only once the whole group has resolved.
   const dataOf = (last: LastNotification) => (isFiring ? last.dataIfResolved(ended) : last.dataIfOnlyFiring([]))
-  for (const target of targetsOnAllPaths(flushed, sources)) mark(target, target.last && dataOf(target.last), sources)
+  for (const target of targetsOnAllPaths(flushed, sources)) mark(target, sources, target.last && dataOf(target.last))
 }
 
 /**
@@ -54,7 +54,7 @@ export function markUnsent(flushed: Notification, passed: Notification, sources:
     // A client that sends an end but no start gives its alert a start in the future.
     const hasReturned = ({ startsAt }: Alert): boolean => isExpired && last.at < startsAt.at && startsAt.at <= now
     const firing = alerts.flatMap((alert) => (isResolvedAt(alert, now) || hasReturned(alert) ? [] : alert.labels))
-    mark(target, last.dataIfOnlyFiring(firing), sources)
+    mark(target, sources, last.dataIfOnlyFiring(firing))
   }
 }
 
@@ -83,14 +83,14 @@ export function markAtStart(labelsOf: (fingerprint: string) => LabelSet | undefi
     const integration = { receiver: entry.receiver, name: entry.integration, index: entry.index }
     // Without `send_resolved`, a missing alert may just have resolved as usual: see `markWithheld`.
     if (firing.length === 0 || sources.loops.sendsResolved(integration))
-      mark({ integration, last }, last.dataIfOnlyFiring(firing), sources)
+      mark({ integration, last }, sources, last.dataIfOnlyFiring(firing))
   }
 }
 
 function mark(
   { integration, last }: Pick<Target, 'integration' | 'last'>,
-  data: DeliveryData | undefined,
-  { notificationLog }: Sources,
+  sources: Sources,
+  data?: DeliveryData,
 ): void {
-  if (last && data) void notificationLog.correct(entryKey(last.groupKey, integration), { data })
+  if (last && data) void sources.notificationLog.correct(entryKey(last.groupKey, integration), { data })
 }

@@ -165,7 +165,7 @@ test('a resolution that a former member does not need does not stay in the group
 test('an alert that resolves just before the handover is resolved only for the member who got it', async () => {
   const bench = await paged('A')
   await bench.post('-A B')
-  const forecast = bench.context.retiredPaths.asSentToMember(bench.snapshot(), bench.group(), at('13:00'))
+  const forecast = bench.context.closer.incidents.forNewMember(bench.snapshot(), bench.group(), at('13:00'))
   expect(namesOf(forecast.alerts)).toBe('B')
   await bench.until('1h10m')
   expect(bench.sent.slice(1)).toEqual(['1h a all alerts resolved: -A', '1h b first notification: B'])
@@ -187,7 +187,7 @@ test('an alert that resolves while it is being sent to the new member is resolve
 
 test('the resolution of a former member is pending until it is sent', async () => {
   const bench = await paged('A')
-  const isPending = () => bench.context.retiredPaths.hasPendingResolution(bench.snapshot())
+  const isPending = () => bench.context.closer.incidents.hasRetiredOpen(bench.snapshot())
   expect(isPending()).toBe(false)
   await bench.until('1h2m')
   await bench.post('-A B')

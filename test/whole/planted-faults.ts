@@ -55,8 +55,8 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'an entry is not saved before it expires': {
     seed: 142,
     file: 'alerting/notification-log/expired-entries.ts',
-    right: 'untilNextFlush + hour',
-    wrong: '-hour',
+    right: 'untilNextFlush + 10 * minute',
+    wrong: '-10 * minute',
   },
   'withheld alerts are not shared': {
     seed: 922,

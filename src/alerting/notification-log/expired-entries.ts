@@ -6,7 +6,7 @@
 
 import type { IntegrationRef } from '../../model/integration-name.ts'
 import type { Notification } from '../../model/notification.ts'
-import { type Duration, hour, type Instant, minute } from '../../model/time/instant.ts'
+import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
@@ -34,10 +34,10 @@ export class ExpiredEntries {
     this.saved = records.collection({ ...entryFormat, name: 'expired log entries', tombstoneAge })
   }
 
-  /** Saves an entry an hour before it expires. Replicas pass on no expired entry, so restarts in turn would lose it. */
+  /** Saves an entry shortly before it expires. Replicas pass on no expired entry, so restarts in turn would lose it. */
   saveAhead({ groupKey, now, untilNextFlush }: Notification, integration: IntegrationRef): void {
     const entry = this.#log.get(entryKey(groupKey, integration))
-    if (entry !== undefined && entry.expiresAt <= now + untilNextFlush + hour) this.#save(entry)
+    if (entry !== undefined && entry.expiresAt <= now + untilNextFlush + 10 * minute) this.#save(entry)
   }
 
   /** Deletes what is no longer owed, and saves what the log is about to delete. This can take seconds. */

@@ -178,8 +178,6 @@ export interface Delivery {
   readonly style?: MessageStyle | undefined
   /** Identifies the group and the integration: the key of their entry in the notification log. */
   readonly logKey: string
-  /** How many attempts with this notification have failed. Absent at the first. */
-  readonly failures?: number
   /** Present if a mail is retried for some of its recipients. */
   readonly progress?: MailProgress | undefined
   /**

@@ -3,18 +3,18 @@
 
 import { slowAfter } from '../../model/longest-waits.ts'
 import type { DeliveryProblem } from '../../model/notification.ts'
-import { withDeadline } from '../../platform/event-loop/clock.ts'
+import { second } from '../../model/time/instant.ts'
+import { pause, withDeadline } from '../../platform/event-loop/clock.ts'
 import type { HttpRequest } from '../../platform/network/network.ts'
-import { type Attempt, afterEarlier, defineIntegration, type SendResult } from '../contract.ts'
-import { type RequestOutcome, sendOnce } from '../http/over-http.ts'
+import { type Attempt, defineIntegration, type SendResult } from '../contract.ts'
+import { sendOnce } from '../http/over-http.ts'
 import { withTrailingSlash } from '../http/request-url.ts'
 import { inheritSecret } from '../inherit-secret.ts'
 import { opsgenieGlobals } from './globals.ts'
 import { opsgenieRequests } from './requests.ts'
 import { type OpsgenieConfig, opsgenieConfig } from './schema.ts'
 
-/** How often an update is retried after a status such as 503. Each retry repeats the creation, which alerts no one. */
-const updateRetries = 2
+const handling = { name: 'opsgenie' }
 
 export const opsgenie = defineIntegration({
   name: 'opsgenie',
@@ -41,34 +41,40 @@ export const opsgenie = defineIntegration({
   send,
 })
 
-const handling = { name: 'opsgenie' }
-
-/** An update that hangs must not make the notification look late. */
-function update(attempt: Attempt<OpsgenieConfig>, request: HttpRequest): Promise<RequestOutcome> {
-  return withDeadline(attempt.clock, slowAfter, 'the update has got no response', (signal) =>
-    sendOnce({ ...attempt, signal: AbortSignal.any([attempt.signal, signal]) }, request, handling),
-  )
-}
-
 /**
  * The first request alerts someone, and the others only update its texts. If these fail, the notification still counts
  * as sent. Otherwise, it would reach the fallback, and its alert would never be closed.
  */
-async function send(attempt: Attempt<OpsgenieConfig>, requests: readonly HttpRequest[]): Promise<SendResult> {
+async function send(
+  attempt: Attempt<OpsgenieConfig>,
+  [first, ...updates]: readonly HttpRequest[],
+): Promise<SendResult> {
+  const { result } = await sendOnce(attempt, first as HttpRequest, handling) // There always is one.
+  if (!result.sent || updates.length === 0) return result
+  const problems = await withDeadline(attempt.clock, slowAfter, 'no response', (signal) =>
+    update({ ...attempt, signal: AbortSignal.any([attempt.signal, signal]) }, updates),
+  )
+  return problems.length === 0 ? result : { ...result, problems: [...(result.problems ?? []), ...problems] }
+}
+
+/** A temporary failure gets one quick retry. Until then, the delivery does not know that the alert is open. */
+async function update(
+  attempt: Attempt<OpsgenieConfig>,
+  requests: readonly HttpRequest[],
+): Promise<readonly DeliveryProblem[]> {
   const problems: DeliveryProblem[] = []
-  for (const [index, request] of requests.entries()) {
-    const { result, response } = await (index === 0 ? sendOnce(attempt, request, handling) : update(attempt, request))
-    if (result.sent) problems.push(...(result.problems ?? []))
-    else if (index === 0) return result
-    else if (result.retry && response && (attempt.delivery.failures ?? 0) < updateRetries)
-      return afterEarlier({ sent: true }, result)
-    else {
-      problems.push({
-        reason: result.reason,
-        error: `the alert was sent, but update_alerts has failed: ${result.error}`,
-      })
-      break
+  for (const request of requests) {
+    let { result } = await sendOnce(attempt, request, handling)
+    if (!result.sent && result.retry && (result.after ?? 0) <= second && !attempt.signal.aborted) {
+      await pause(attempt.clock, result.after || second / 2)
+      result = (await sendOnce(attempt, request, handling)).result
     }
+    if (!result.sent)
+      return [
+        ...problems,
+        { reason: result.reason, error: `the alert was sent, but update_alerts has failed: ${result.error}` },
+      ]
+    problems.push(...(result.problems ?? []))
   }
-  return { sent: true, ...(problems.length > 0 && { problems }) }
+  return problems
 }

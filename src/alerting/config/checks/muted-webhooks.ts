@@ -21,7 +21,7 @@ export function* checkMutedWebhooks(checked: CheckedConfig): Generator<Finding> 
     yield {
       range: context.positionOf(written, key).range,
       message: `the webhook of "${found}" is not told of alerts that resolve while this route is muted`,
-      hint: 'If the webhook is a pager, its incidents stay open: add notify_resolved_when_muted: true to the route. Otherwise, ignore this hint.',
+      hint: "If the webhook is a pager, its incidents stay open: add notify_resolved_when_muted: true to the route. That also reports a silenced alert's end while others of its group fire. For a chat, ignore this hint.",
     }
   }
 }

@@ -405,7 +405,6 @@ export class DeliveryLoop {
       reason,
       added,
       logKey: outgoing.key,
-      ...(pending.attempts > 1 && { failures: pending.attempts - 1 }),
       ...(outgoing.progress && { progress: outgoing.progress }),
       ...(previous && { previous }),
       ...(lastNotified !== undefined && { lastNotified }),
@@ -418,7 +417,7 @@ export class DeliveryLoop {
     outgoing.attempt = undefined
     this.#lastError = result.sent ? undefined : result.error
     outgoing.attempted(result)
-    if (!result.sent) return this.#handleFailure(update, result, startedAt)
+    if (!result.sent) return this.#handleFailure(update, result)
     this.#backoff.reset()
     const { integration, backoffs } = this.#dependencies
     for (const end of backoffs) end()
@@ -446,7 +445,7 @@ export class DeliveryLoop {
     await this.#record(update, included ? withIncluded(data, included) : data)
   }
 
-  async #handleFailure(update: PendingUpdate, failure: FailedAttempt, startedAt: Instant): Promise<void> {
+  async #handleFailure(update: PendingUpdate, failure: FailedAttempt): Promise<void> {
     const { pending, reason, sender } = update
     pending.lastFailure = failure
     const { turns } = this.#dependencies
@@ -469,7 +468,6 @@ export class DeliveryLoop {
     const now = this.#options.clock.now()
     const { wait, announcedWait, isAsked } = planRetry({
       backoff: this.#backoff.next(turns.failures(key)),
-      took: now - startedAt,
       hasChanged: isReplaced || sender.isClosing,
       retryAfter: failure.after ?? 0,
       untilNextFlush: notification.now + notification.untilNextFlush - now,

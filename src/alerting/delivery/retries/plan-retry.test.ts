@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest'
 import { planRetry, type RetryFacts } from './plan-retry.ts'
 
-const usual: RetryFacts = { backoff: 10_000, took: 0, hasChanged: false, retryAfter: 0, untilNextFlush: 300_000 }
+const usual: RetryFacts = { backoff: 10_000, hasChanged: false, retryAfter: 0, untilNextFlush: 300_000 }
 
 test.each<[string, Partial<RetryFacts>, wait: number, announcedWait: number]>([
-  ['the back-off counts from the start of the attempt', { took: 4000 }, 6000, 6000],
-  ['an attempt that outlasts the back-off is retried at once', { took: 15_000 }, 0, 0],
-  ['a clock that is set back does not extend the back-off', { took: -60_000 }, 10_000, 10_000],
+  ['the whole back-off follows', {}, 10_000, 10_000],
   ['a flush or reload during the attempt skips the back-off', { hasChanged: true }, 0, 0],
   ['other instances expect a retry by the next flush', { untilNextFlush: 3000 }, 10_000, 3000],
   ['an overdue flush does not shorten the announced wait', { untilNextFlush: -1000 }, 10_000, 10_000],

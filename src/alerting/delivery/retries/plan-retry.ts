@@ -7,8 +7,6 @@ import type { Duration } from '../../../model/time/instant.ts'
 export interface RetryFacts {
   /** The next wait of the loop's `Backoff`. */
   readonly backoff: Duration
-  /** How long the attempt took. Negative if the wall clock was set back meanwhile. */
-  readonly took: Duration
   /** Whether a flush or a reload came during the attempt, so that there is something new to try. */
   readonly hasChanged: boolean
   /** The wait that the service has asked for, or 0. */
@@ -26,10 +24,9 @@ export interface RetryPlan {
 }
 
 /** Returns the wait before the next attempt. */
-export function planRetry({ backoff, took, hasChanged, retryAfter, untilNextFlush }: RetryFacts): RetryPlan {
-  // The back-off counts from the start of the attempt, as in Alertmanager.
-  const elapsed = Math.max(0, took)
-  const ownWait = hasChanged ? 0 : Math.max(0, backoff - elapsed)
+export function planRetry({ backoff, hasChanged, retryAfter, untilNextFlush }: RetryFacts): RetryPlan {
+  // The back-off counts from the end of the attempt, so that a service that fails slowly gets a rest too.
+  const ownWait = hasChanged ? 0 : backoff
   if (retryAfter > 0) {
     const longerWait = Math.max(ownWait, retryAfter)
     const wait = Math.min(longerWait, maxPause)

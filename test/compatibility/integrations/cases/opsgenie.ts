@@ -69,7 +69,15 @@ const cases: readonly IntegrationCase[] = [
   },
   { name: 'updates', config: updating, steps: [firing(...several), partlyResolved(...several.slice(0, 1))] },
   { name: 'an update that fails', config: updating, responses: [undefined, { status: 422, body: 'no' }] },
-  { name: 'an update that is tried again', config: updating, responses: [undefined, undefined, { status: 503 }] },
+  {
+    name: 'an update that is tried again',
+    config: updating,
+    responses: [undefined, undefined, { status: 503 }],
+    ours: {
+      why: 'the alert counts as sent, so only the update is repeated',
+      requests: (recorded) => recorded.toSpliced(3, 2),
+    },
+  },
   { name: 'a global key', global: 'opsgenie_api_url: http://HOST/global\nopsgenie_api_key: gk', config: '{}' },
   {
     name: 'a file beside a global key',

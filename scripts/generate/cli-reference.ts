@@ -57,7 +57,8 @@ A pipe behind \`ssh -t\` looks like a terminal, so add \`-o simple\` there.
 ${flagTable(sharedFlags)}
 
 You can set any flag's default in a YAML file, with lines such as \`alertmanager.url: http://alertmanager:9093\`. These files are read, and the first
-one that sets a flag takes precedence: \`$HOME/.config/amtool/config.yml\`, \`$HOME/.config/prometheus/amtool.yml\`, \`/etc/amtool/config.yml\` and
+one that sets a flag takes precedence: \`amtool/config.yml\` in \`$XDG_CONFIG_HOME\` (by default \`$HOME/.config\`) and in the first folder of \`$XDG_CONFIG_DIRS\`, and then
+\`$HOME/.config/amtool/config.yml\`, \`$HOME/.config/prometheus/amtool.yml\`, \`/etc/amtool/config.yml\` and
 \`/etc/prometheus/amtool.yml\`.
 
 ${commands.map(commandSection).join('\n')}

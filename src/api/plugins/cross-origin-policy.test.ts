@@ -19,13 +19,30 @@ test.each([
   expect(headers['access-control-allow-origin']).toBe(expected)
 })
 
-test('no other origin may DELETE, or send a header that is not on the list', () => {
-  const policy = new CrossOriginPolicy('.*')
-  expect(policy.allowOrigin('DELETE', 'https://a.example')).toBeUndefined()
-  expect(policy.preflightHeaders({ ...preflight, 'access-control-request-method': 'DELETE' })).toEqual({
+const policy = new CrossOriginPolicy('https://a\\.example')
+const asking = (method: string, headers: string) => ({
+  ...preflight,
+  'access-control-request-method': method,
+  'access-control-request-headers': headers,
+})
+
+test('an allowed origin may DELETE with a token, but not with the stored login', () => {
+  expect(policy.allowOrigin('DELETE', 'https://a.example')).toBe('https://a.example')
+  expect(policy.preflightHeaders(asking('DELETE', 'authorization'))).toEqual({
     vary: expect.anything(),
+    'access-control-allow-origin': 'https://a.example',
+    'access-control-allow-methods': 'DELETE',
+    'access-control-allow-headers': 'authorization',
+    'access-control-max-age': '600',
   })
-  expect(policy.preflightHeaders({ ...preflight, 'access-control-request-headers': 'x-other' })).toEqual({
-    vary: expect.anything(),
-  })
+})
+
+test.each([
+  asking('PUT', ''),
+  asking('POST', 'x-other'),
+  asking('DELETE', 'authorization,x-csrf-token'),
+  asking('DELETE', 'x-tocsin-author'),
+  { ...asking('DELETE', 'authorization'), origin: 'https://b.example' },
+])('a preflight with %j is refused', (headers) => {
+  expect(policy.preflightHeaders(headers)).toEqual({ vary: expect.anything() })
 })

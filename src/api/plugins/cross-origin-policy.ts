@@ -1,6 +1,5 @@
-// Decides which other origins may use /api/v2 from a browser. Without --web.cors.origin, none may. With the pattern
-// `.*`, the response headers are the same as Alertmanager's (rs/cors with its defaults). With any other pattern, they
-// contain the request's origin instead of `*`.
+// Decides which other origins may use /api/v2 from a browser. Without --web.cors.origin, none may. No response has
+// `Access-Control-Allow-Credentials`, so a page can send a token of its own, but never the browser's stored login.
 
 import type { IncomingHttpHeaders } from 'node:http'
 import { Regexp } from '../../model/matchers/regexp.ts'
@@ -8,8 +7,14 @@ import { versionHeader } from '../../model/version-header.ts'
 
 type Headers = Readonly<Record<string, string>>
 
-const allowedMethods: ReadonlySet<string> = new Set(['GET', 'HEAD', 'POST'])
-const allowedHeaders: ReadonlySet<string> = new Set(['accept', 'content-type', 'x-requested-with', versionHeader])
+const allowedMethods: ReadonlySet<string> = new Set(['GET', 'HEAD', 'POST', 'DELETE'])
+const allowedHeaders: ReadonlySet<string> = new Set([
+  'accept',
+  'authorization',
+  'content-type',
+  'x-requested-with',
+  versionHeader,
+])
 
 export class CrossOriginPolicy {
   readonly #allowedOrigins: Regexp | undefined
@@ -40,6 +45,7 @@ export class CrossOriginPolicy {
       ...vary,
       'access-control-allow-origin': origin,
       'access-control-allow-methods': method,
+      'access-control-max-age': '600',
       ...(requested ? { 'access-control-allow-headers': requested } : {}),
     }
   }

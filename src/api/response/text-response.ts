@@ -28,7 +28,8 @@ export function escapeHtml(text: string): string {
 const redirectNames = { 301: 'Moved Permanently', 302: 'Found', 307: 'Temporary Redirect' } as const
 
 /**
- * Creates a redirect like Go's http.Redirect. Only responses to GET and HEAD have a body, which contains a link.
+ * Creates a redirect like Go's http.Redirect. Only responses to GET and HEAD have a body, which contains a link. A
+ * method that writes gets status 307, because a client turns it into a GET after 301 or 302, and loses its alerts.
  * @param target a path, with or without a query
  */
 export function redirect(method: string, status: keyof typeof redirectNames, target: string): TextResponse {
@@ -36,7 +37,8 @@ export function redirect(method: string, status: keyof typeof redirectNames, tar
   // Browsers read a backslash as a slash. A redirect to `/\host` would therefore lead to another host, like one to
   // `//host`.
   const location = path.replaceAll('\\', '%5C') + target.slice(path.length)
-  if (method !== 'GET' && method !== 'HEAD') return { status, headers: { location }, body: '' }
+  if (method !== 'GET' && method !== 'HEAD')
+    return { status: method === 'OPTIONS' ? status : 307, headers: { location }, body: '' }
   return {
     status,
     headers: { location, 'content-type': 'text/html; charset=utf-8' },

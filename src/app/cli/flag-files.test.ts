@@ -34,6 +34,22 @@ test.each<[files: Record<string, string>, values: Record<string, string> | RegEx
   else expect(Object.fromEntries([...(await reading)].map(([name, [value]]) => [name, value]))).toEqual(expected)
 })
 
+test.each([
+  [{ XDG_CONFIG_HOME: 'own', XDG_CONFIG_DIRS: 'system' }, 'own'],
+  [{ XDG_CONFIG_HOME: 'empty', XDG_CONFIG_DIRS: 'system' }, 'system'],
+  [{ XDG_CONFIG_DIRS: 'system' }, '.config'],
+  [{ XDG_CONFIG_HOME: 'empty', XDG_CONFIG_DIRS: 'empty:system' }, '.config'],
+])('with %j, the file in %s comes first', async (variables, author) => {
+  await using home = await scratchDirectory()
+  for (const folder of ['own', 'system', '.config']) {
+    await mkdir(join(home.path, folder, 'amtool'), { recursive: true })
+    await home.write(`${folder}/amtool/config.yml`, `author: ${folder}\n${folder === '.config' ? 'output: json' : ''}`)
+  }
+  const paths = Object.entries(variables).map(([name, value]) => [name, value.replace(/\w+/g, `${home.path}/$&`)])
+  const values = await readFlagFiles(flags, { HOME: home.path, ...Object.fromEntries(paths) })
+  expect(Object.fromEntries(values)).toEqual({ author: [author], output: ['json'] })
+})
+
 test('a home that cannot be entered has no files', async () => {
   await using scratch = await scratchDirectory()
   // Unlike missing permissions, a link to itself also keeps root out.

@@ -1,7 +1,7 @@
 // The configuration files of amtool, which contain values for flags.
 
 import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { isAbsolute, join } from 'node:path'
 import { isJsonObject } from '../../formats/go/json-object.ts'
 import { withLineFeeds } from '../../formats/line-feeds.ts'
 import { CommandLineError, type FlagTable } from '../../platform/command-line/command-line.ts'
@@ -40,11 +40,18 @@ export async function readFlagFiles(
   return values
 }
 
-/** The files in the order of their precedence. Debian's amtool has other paths than the original. */
-function flagFiles({ HOME }: CliIo['environment']): readonly string[] {
-  const ofUser =
-    HOME === undefined ? [] : ['amtool/config.yml', 'prometheus/amtool.yml'].map((file) => join(HOME, '.config', file))
-  return [...ofUser, '/etc/amtool/config.yml', '/etc/prometheus/amtool.yml']
+/** The files in the order of their precedence: those of amtool 0.35, and then those of older ones and of Debian's. */
+function flagFiles({ HOME, XDG_CONFIG_HOME = '', XDG_CONFIG_DIRS = '' }: CliIo['environment']): ReadonlySet<string> {
+  const home = HOME === undefined ? [] : [join(HOME, '.config')]
+  // amtool reads only the first of the system's folders.
+  const current = [...(isAbsolute(XDG_CONFIG_HOME) ? [XDG_CONFIG_HOME] : home), ...XDG_CONFIG_DIRS.split(':', 1)]
+  return new Set([
+    ...current.filter(isAbsolute).map((folder) => join(folder, 'amtool/config.yml')),
+    ...[...home, '/etc'].flatMap((folder) => [
+      join(folder, 'amtool/config.yml'),
+      join(folder, 'prometheus/amtool.yml'),
+    ]),
+  ])
 }
 
 async function readFlags(file: string): Promise<Readonly<Record<string, string>>> {

@@ -107,6 +107,23 @@ class KubernetesClient implements KubernetesApi {
     const { statusCode = 0, statusMessage } = response
     if (statusCode < 300) return response
     const body = await json(response).catch(() => undefined)
+    const lacking = statusCode === 401 || statusCode === 403 ? lackingPlugin(this.#config) : undefined
+    if (lacking !== undefined) throw new Error(lacking)
     throw new KubernetesError(statusCode, `${statusCode} ${isJsonObject(body) ? body.message : statusMessage}`)
   }
+}
+
+/** The library ignores these values of `auth-provider`, and so sends no login. Each has become a plugin. */
+const execPlugins = new Map([
+  ['gcp', 'gke-gcloud-auth-plugin'],
+  ['azure', 'kubelogin'],
+])
+
+function lackingPlugin(config: KubeConfig): string | undefined {
+  const { authProvider, token, exec, certData, certFile } = config.getCurrentUser() ?? {}
+  const plugin = token || exec || certData || certFile ? undefined : execPlugins.get(authProvider?.name)
+  return (
+    plugin &&
+    `the kubeconfig's auth-provider ${authProvider.name} is no longer supported: use the exec plugin ${plugin} instead`
+  )
 }

@@ -23,6 +23,14 @@ async function parameters(yaml: string) {
   return { ...rest, parameters: Object.fromEntries(new URL(url).searchParams) }
 }
 
+test.each([
+  [100, 'ü'.repeat(100)],
+  [101, `${'ü'.repeat(99)}…`],
+])('a url_title of %s characters fits into 100', async (length, expected) => {
+  const { parameters: sent } = await parameters(`{user_key: u, token: t, url_title: ${'ü'.repeat(length)}}`)
+  expect(sent.url_title).toBe(expected)
+})
+
 test('the query contains the whole message', async () => {
   const yaml = '{user_key: u, token: t, title: a, message: m, url: "", priority: "1", ttl: 1.9s, monospace: true}'
   expect(await parameters(yaml)).toEqual({

@@ -76,6 +76,7 @@ async function send(attempt: Attempt<PushoverConfig>, message: PushoverMessage):
 const maxTitleLength = 250
 const maxMessageLength = 1024
 const maxUrlLength = 512
+const maxUrlTitleLength = 100
 
 /** Builds the requests. That of the message has no body: the query of its URL contains the whole message. */
 export async function pushoverMessage(input: RequestInput<PushoverConfig>): Promise<PushoverMessage> {
@@ -99,7 +100,7 @@ export async function pushoverMessage(input: RequestInput<PushoverConfig>): Prom
     // Pushover refuses empty messages.
     ['message', message.trim() || '(no details)'],
     ['url', truncateRunes(render.optional('url', config.url), maxUrlLength)],
-    ['url_title', render.optional('url_title', config.urlTitle)],
+    ['url_title', truncateRunes(render.optional('url_title', config.urlTitle), maxUrlTitleLength)],
     ['priority', priority],
     ['retry', wholeSeconds(config.retry)],
     ['expire', wholeSeconds(config.expire)],

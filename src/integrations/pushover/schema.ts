@@ -25,7 +25,7 @@ const members = {
   url: member(templateText, 'A URL below the message. Truncated to 512 characters.', {
     initial: '{{ template "pushover.default.url" . }}',
   }),
-  url_title: member(templateText, 'The link text.'),
+  url_title: member(templateText, 'The link text. Truncated to 100 characters.'),
   device: member(templateText, 'The device that receives the message. Defaults to all the user’s devices.'),
   sound: member(templateText, 'The notification sound. Defaults to the user’s own choice.'),
   priority: member(

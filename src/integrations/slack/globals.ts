@@ -98,16 +98,14 @@ function withCredentials(
   }
 }
 
-/**
- * Fills in the app token from `global`, unless the entry has an `api_url`, an app token or an authorization of its own.
- * As in Alertmanager, an `api_url_file` does not prevent this.
- */
+/** Fills in the app token from `global`, unless the entry has a URL, an app token or an authorization of its own. */
 function withApp(config: SlackConfig, globals: SlackGlobals & { readonly httpConfig?: unknown }): SlackConfig {
   const appUrl = config.appUrl ?? globals.slackAppUrl
   // An inherited http_config is the same object as the global one.
   const isOwn = config.httpConfig !== globals.httpConfig
   const hasOwnAuthorization = isOwn && config.httpConfig?.authorization !== undefined
-  if (hasToken(config) || hasOwnAuthorization || config.apiUrl !== undefined) return { ...config, appUrl }
+  const hasOwnUrl = config.apiUrl !== undefined || config.apiUrlFile !== ''
+  if (hasToken(config) || hasOwnAuthorization || hasOwnUrl) return { ...config, appUrl }
   return { ...config, appUrl, appToken: globals.slackAppToken, appTokenFile: globals.slackAppTokenFile }
 }
 

@@ -281,3 +281,9 @@ describe('URL and authorization', () => {
     expect(configProblems({ vendor, entry: own, global })).toEqual([message])
   })
 })
+
+test("an entry's api_url_file takes precedence over the global token, as its api_url does", () => {
+  const { config } = configuredEntry({ vendor, entry: '{api_url_file: hook}', global: '{slack_app_token: t}' })
+  const { apiUrl, apiUrlFile, appToken, httpConfig } = config as SlackConfig
+  expect([apiUrl, apiUrlFile, appToken, httpConfig?.authorization]).toEqual([undefined, 'hook', undefined, undefined])
+})

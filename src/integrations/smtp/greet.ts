@@ -2,7 +2,7 @@
 // this file explains their failures.
 
 import type SMTPConnection from 'nodemailer/lib/smtp-connection'
-import { explainConnectionFailure } from '../../platform/network/connection-failure.ts'
+import { explainConnectionFailure, shortenHandshake } from '../../platform/network/connection-failure.ts'
 import { abortError, handshakeStep, type Step, timeoutError } from '../../platform/network/connection-step.ts'
 import type { MailServer } from '../mail.ts'
 import { SessionError } from './session-error.ts'
@@ -80,7 +80,9 @@ export function explainSessionFailure(
     const isAfterStartTls =
       server.encryption === 'starttls' && connection.lastServerResponse.toString().startsWith('220')
     const isEncrypting = isAfterStartTls && (connection.upgrading || connection.secure)
-    const mend = isEncrypting ? 'if it demands a client certificate, set tls_config.cert_file and key_file' : step.mend
+    const mend = isEncrypting
+      ? `${shortenHandshake(settings)}; if the server demands a client certificate, set tls_config.cert_file and key_file`
+      : step.mend
     return new SessionError(`the server closed the connection instead of ${step.awaited}; ${mend}`)
   }
   return new SessionError(explainConnectionFailure(error, settings))

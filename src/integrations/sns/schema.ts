@@ -22,6 +22,8 @@ const sigv4 = object(
     profile: member(text, 'The name of a profile in the shared credentials file.'),
     role_arn: member(text, 'The ARN of a role to assume.'),
     external_id: member(text, 'The external ID for assuming the role. Requires `role_arn`.'),
+    session_name: member(text, 'Accepted for compatibility. Has no effect on SNS, as in Alertmanager.'),
+    tags: member(mapOf(text), 'Accepted for compatibility. Has no effect on SNS, as in Alertmanager.'),
     use_fips_sts_endpoint: member(boolean, 'Accepted for compatibility. Has no effect on SNS, as in Alertmanager.'),
     service_name: member(text, 'Accepted for compatibility. Has no effect on SNS, as in Alertmanager.'),
   },

@@ -296,3 +296,10 @@ test.each([
   const urls = [credentials, 'https://own.example', 'https://sns.eu-west-1.amazonaws.com']
   expect(urls.map((url) => choose(parseTarget(url))?.hostname)).toEqual([undefined, undefined, 'proxy'])
 })
+
+test('session_name and tags load', () => {
+  const sigv4 = '{region: r, role_arn: a, session_name: alerts, tags: {team: db}}'
+  expect(configuredEntry({ vendor: 'sns', entry: `{topic_arn: t, sigv4: ${sigv4}}` }).config).toMatchObject({
+    sigv4: { sessionName: 'alerts' },
+  })
+})

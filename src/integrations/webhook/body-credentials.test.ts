@@ -49,6 +49,30 @@ test.each([
   ['body: {tokens: [zq, zqa, zq], to: ops}', '{"to":"ops","tokens":["«zq»","«zqa»","«zq»"]}'],
   ['body: {auth: {id: zq, tls: true}}', '{"auth":{"id":"«zq»","tls":true}}'],
   ['body: {link: "https://h/?a=1&token=zq#b"}', '{"link":"https://h/?a=1\\u0026token=«zq#b»"}'],
+  ['body: {token: "zq1zq2-{{ .Status }}"}', '{"token":"«zq1zq2»-firing"}'],
+  ['body: {token: "{{ .Status }}:zq1zq2"}', '{"token":"firing:«zq1zq2»"}'],
+  ['form: {key: "zq-{{ .Status }}"}', 'key=«zq»-firing'],
+  [`body: {token: '{{ printf "%s" "zq1zq2" }}'}`, '{"token":"«zq1zq2»"}'],
+  [`body: {token: '{{ if eq .Status "firing" }}zq1zq2{{ else }}zq2zq1{{ end }}'}`, '{"token":"«zq1zq2»"}'],
+  [`body: '{"token": "zq1zq2-{{ .Status }}", "a": "b"}'`, '{"token": "«zq1zq2»-firing", "a": "b"}'],
+  [`body: 'pwd=zq1zq2.{{ .Status }}&a=b'`, 'pwd=«zq1zq2».firing&a=b'],
+  [
+    'body: [{name: token, value: zq}, {name: a, value: b}]',
+    '[{"name":"token","value":"«zq»"},{"name":"a","value":"b"}]',
+  ],
+  ['body: {Value: "zq1zq2-{{ .Status }}", Name: X-Api-Key}', '{"Name":"X-Api-Key","Value":"«zq1zq2»-firing"}'],
+  [
+    `body: '[{"value": "b", "name": "a"}, {"value": "zq", "name": "token"}, {"name": "c", "value": "d"}]'`,
+    '[{"value": "b", "name": "a"}, {"value": "«zq»", "name": "token"}, {"name": "c", "value": "d"}]',
+  ],
+  [
+    'payload: "- name: token\\n  value: zq\\n- name: a\\n  value: b"',
+    '[{"name":"token","value":"«zq»"},{"name":"a","value":"b"}]\n',
+  ],
+  [
+    `body: '<p name="token" value="zq"/><p name="a" value="b"/>'`,
+    '<p name="token" value="«zq»"/><p name="a" value="b"/>',
+  ],
   ['payload: {X-Api-Key: zq}', '{"X-Api-Key":"«zq»"}\n'],
   [`payload: "token: zq\\ntext: ${summary}"`, '{"text":"disk 42 full","token":"«zq»"}\n'],
   [`payload: '{"text": {{ toJson "a" }}, "token": "zq"}'`, '{"text":"a","token":"«zq»"}\n'],
@@ -92,8 +116,10 @@ test.each(['key', 'token', 'APIKey', 'sendkey', 'corpsecret', 'client-secret', '
 
 test.each([
   'form: {keyword: zq, author: zq, monkey: zq, bypass: zq, token_type: zq, max_tokens: zq}',
-  'body: {dedup_key: "zq-{{ .Status }}", token: "", secret: true, key: null}',
-  `body: '{"key": "zq-{{ .Status }}"}'`,
+  'body: {dedup_key: "{{ .CommonLabels.zq }}", token: "", secret: true, key: null}',
+  `body: '{"key": "{{ .CommonLabels.zq }}"}'`,
+  `body: {token: '{{ index .CommonLabels "zq" }}'}`,
+  'body: [{name: host, value: zq}, {name: token, value: "{{ .CommonLabels.zq }}"}]',
   'body: "Key: zq is missing"',
 ])('nothing is hidden in %s', async (options) => {
   const { sent, payload, status } = await send(options)

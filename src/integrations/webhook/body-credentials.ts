@@ -6,11 +6,13 @@ import type { Field } from '../../platform/schema/field.ts'
 import { Secret, secretMark } from '../../platform/schema/secret.ts'
 import { type YamlValue, yamlList, yamlText } from '../../platform/schema/yaml/yaml-value.ts'
 import { renderTree } from '../rendering/render-tree.ts'
-import { isCredentialName, isDistinctive } from './credential-names.ts'
-import { credentialsInText } from './credentials-in-text.ts'
+import { isCredentialName, isDistinctive, pairFields } from './credential-names.ts'
+import { credentialsInText, literalsOf } from './credentials-in-text.ts'
 
 interface Credential {
   readonly name: string
+  /** See `TextField`. */
+  readonly pairName?: string | undefined
   readonly value: string
 }
 
@@ -33,15 +35,28 @@ export function secretsOfBody(
   body: YamlValue,
   { isPayload = false }: { readonly isPayload?: boolean } = {},
 ): readonly (Secret | NamedSecret)[] {
-  return search(body).credentials.flatMap(({ name, value }) => {
-    const parsed = isPayload ? renderTree(value, String) : value
-    const withoutScheme = value.replace(/^(?:Bearer|Basic|Token) +/i, '')
-    const forms = new Set([value, withoutScheme, typeof parsed === 'object' ? JSON.stringify(parsed) : String(parsed)])
-    return [...forms].flatMap((form) => {
-      const secret = new Secret(form)
-      return isDistinctive(name, form) ? secret : { fieldName: name, secret }
+  return search(body)
+    .credentials.flatMap(withoutActions)
+    .flatMap(({ name, pairName, value }) => {
+      const parsed = isPayload ? renderTree(value, String) : value
+      const withoutScheme = value.replace(/^(?:Bearer|Basic|Token) +/i, '')
+      const forms = new Set([
+        value,
+        withoutScheme,
+        typeof parsed === 'object' ? JSON.stringify(parsed) : String(parsed),
+      ])
+      return [...forms].flatMap((form) => {
+        const secret = new Secret(form)
+        return isDistinctive(pairName ?? name, form) ? secret : { fieldName: name, secret }
+      })
     })
-  })
+}
+
+/** What is sent for `abc123-{{ .Status }}` is not known in advance, but it contains `abc123`. */
+function withoutActions(credential: Credential): readonly Credential[] {
+  if (!credential.value.includes('{{')) return [credential]
+  const parts = literalsOf(credential.value).map((text) => /[\p{L}\d](?:.*[\p{L}\d])?/su.exec(text)?.[0] ?? '')
+  return parts.filter((part) => !/^(?:Bearer|Basic|Token|)$/i.test(part)).map((value) => ({ ...credential, value }))
 }
 
 /**
@@ -57,16 +72,20 @@ function search(value: YamlValue, name = '', isSecret = false): Search {
     }
   }
   if (value.kind === 'map') {
+    const naming = value.entries.filter(({ key }) => pairFields.name.test(textOf(key)))
+    const pairName = naming.map((entry) => textOf(entry.value)).find(isCredentialName)
     const entries = value.entries.map(({ key, value: inner }) => {
       const innerName = 'text' in key ? key.text : ''
-      return { key, ...search(inner, innerName, isSecret || isCredentialName(innerName)) }
+      const isPaired = pairName !== undefined && pairFields.value.test(innerName)
+      const { hidden, credentials } = search(inner, innerName, isSecret || isPaired || isCredentialName(innerName))
+      return { key, hidden, credentials: isPaired ? credentials.map((each) => ({ ...each, pairName })) : credentials }
     })
     return {
       hidden: { kind: 'map', entries: entries.map(({ key, hidden }) => ({ key, value: hidden })) },
       credentials: entries.flatMap(({ credentials }) => credentials),
     }
   }
-  if (value.kind === 'text' && (!isSecret || value.text.includes('{{'))) return searchText(value.text)
+  if (value.kind === 'text' && (!isSecret || literalsOf(value.text).length === 0)) return searchText(value.text)
   const text = isSecret ? textOf(value) : ''
   return text.trim() === ''
     ? { hidden: value, credentials: [] }
@@ -90,8 +109,8 @@ function searchText(text: string): Search {
   }
   return {
     hidden: yamlText(hidden + text.slice(end)),
-    credentials: fields.flatMap(({ name, written, value }) =>
-      Array.from(new Set([written, value]), (form) => ({ name, value: form })),
+    credentials: fields.flatMap(({ name, pairName, written, value }) =>
+      Array.from(new Set([written, value]), (form) => ({ name, pairName, value: form })),
     ),
   }
 }

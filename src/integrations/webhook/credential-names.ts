@@ -15,6 +15,11 @@ export function isCredentialName(name: string): boolean {
   return words.some((word) => credentialWord.test(word)) && !description.test(words.join(' '))
 }
 
+export const pairNames = 'name|key|field|header|param|parameter'
+
+/** The fields of a pair such as `{name: token, value: abc123}`. */
+export const pairFields = { name: new RegExp(`^(?:${pairNames})$`, 'i'), value: /^values?$/i }
+
 /**
  * Whether a credential is unlikely to occur in a message by chance, so that it can be hidden wherever it appears.
  * Unless its name leaves no doubt, a part of the value must look random, which none of `database-primary-01` does.

@@ -2,11 +2,13 @@
 // because the text is only valid once it is rendered.
 
 import { unescape as percentDecoded } from 'node:querystring'
-import { isCredentialName } from './credential-names.ts'
+import { isCredentialName, pairFields, pairNames } from './credential-names.ts'
 
 /** The value of a field in a text. */
 export interface TextField {
   readonly name: string
+  /** If the field is the value of a pair: the name that the pair gives it. */
+  readonly pairName?: string | undefined
   /** The offset of the value, after its opening quote. */
   readonly start: number
   /** The value as it is written. */
@@ -34,27 +36,60 @@ const valuePatterns: Readonly<Record<string, RegExp>> = {
   '>': /(?<plain>[^<>]+)(?=<\/)/dy,
 }
 
-/** Returns the credentials that contain no action, in the order of the text. */
+/** The field of a pair that has its name, such as `"name": "token"`. */
+const naming = new RegExp(String.raw`\b(?:${pairNames})(?:\\?["'])?\s*[:=>]\s*(?:\\?["'])?(\w[\w.-]{0,99})`, 'gi')
+
+const actions = /\{\{.*?(?:\}\}|$)/gs
+const controlAction = /^\{\{-?\s*(?:if|else|end|range|with)\b/
+
+/**
+ * Returns the literal texts of a template: those between its actions, and the strings that an action may print.
+ * `{{ .Labels.id }}` has none.
+ */
+export function literalsOf(template: string): readonly string[] {
+  const printing = template.match(actions)?.filter((action) => !controlAction.test(action)) ?? []
+  // The string after `template`, or after `index` and a map, is a name.
+  const strings = printing.flatMap((action) => [
+    ...action.matchAll(/(template\s+|index\s+\S+\s+)?(?:"((?:[^"\\]|\\.)*)"|`([^`]*)`)/g),
+  ])
+  const printed = strings.flatMap(([, before, inQuotes, raw = '']) => (before ? [] : (inQuotes ?? raw)))
+  return [...template.split(actions), ...printed].filter((text) => text.trim() !== '')
+}
+
+/** Returns the credentials that have literal text, in the order of the text. */
 export function credentialsInText(template: string): readonly TextField[] {
   // Actions may contain quotes. Their replacements have the same length, so that offsets stay valid.
-  const text = template.replace(/\{\{.*?(?:\}\}|$)/gs, (action) =>
-    (/^\{\{-?\s*(?:if|else|end|range|with)\b/.test(action) ? control : output).repeat(action.length),
+  const text = template.replace(actions, (action) =>
+    (controlAction.test(action) ? control : output).repeat(action.length),
   )
   const names = /(?<![\w.%-])(\w[\w.%[\]-]{0,99})(?:\\?["']\s*:\s*|:[ \t]+|=|>)/g
   const fields: TextField[] = []
   for (let match = names.exec(text); match !== null; match = names.exec(text)) {
     const [whole, writtenName = ''] = match
     const name = percentDecoded(writtenName)
-    if (!isCredentialName(name)) continue
+    const pairName = pairFields.value.test(name) ? pairNameAround(text, match.index) : undefined
+    if (!isCredentialName(pairName ?? name)) continue
     const { found, end } = readValue(text, { name, separator: whole.trimEnd().slice(-1), start: names.lastIndex })
-    for (const field of found) if (isLiteral(field.written)) fields.push(field)
+    for (const field of found) {
+      const written = template.slice(field.start, field.start + field.written.length)
+      const value = written === field.written ? field.value : written
+      if (literalsOf(written).length > 0) fields.push({ ...field, pairName, written, value })
+    }
     names.lastIndex = end
   }
   return fields
 }
 
-function isLiteral(written: string): boolean {
-  return written.trim() !== '' && !written.includes(output) && !written.includes(control)
+/** Returns the name in the pair whose `value` is at an offset. The pair is an object, an element or a list's item. */
+function pairNameAround(text: string, offset: number): string | undefined {
+  const edge = /[{}]|<(?=\w{1,20}\s)|\/>|\n[ \t]{0,40}- /
+  const before =
+    text
+      .slice(Math.max(0, offset - 200), offset)
+      .split(edge)
+      .at(-1) ?? ''
+  const [after = ''] = text.slice(offset, offset + 2000).split(edge, 1)
+  return ([...before.matchAll(naming)].at(-1) ?? after.matchAll(naming).next().value)?.[1]
 }
 
 interface Reading {

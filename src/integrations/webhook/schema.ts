@@ -79,7 +79,7 @@ const members = {
   ),
   body: member(
     customBody,
-    'Replaces the standard payload. A string is a template and is sent as rendered. A mapping or list is sent as JSON; its strings are templates and remain strings. A value without a template is a secret if its key, at any depth, is named like a credential, such as `api_key`, `accessToken` or `password`. If a message could contain the value by chance, as with `key: disk`, it is hidden only after its key.',
+    'Replaces the standard payload. A string is a template and is sent as rendered. A mapping or list is sent as JSON; its strings are templates and remain strings. A value with literal text is a secret if its key, at any depth, is named like a credential, such as `api_key`, `accessToken` or `password`. So is the `value` beside such a `name`. If a message could contain the value by chance, as with `key: disk`, it is hidden only after its key.',
     extension,
   ),
   content_type: member(

@@ -133,17 +133,17 @@ const explanations: readonly Explanation[] = [
   {
     pattern: /before secure TLS connection was established/,
     cause: 'the server closed the connection during the TLS handshake',
-    mend: ({ turnTlsOff, tlsKey }) =>
-      `if the port does not speak TLS, ${turnTlsOff}; if the server demands a client certificate, set ${tlsKey('cert_file')} and key_file`,
+    mend: (settings) =>
+      `${shortenHandshake(settings)}; if the port does not speak TLS, ${settings.turnTlsOff}; if the server demands a client certificate, set ${settings.tlsKey('cert_file')} and key_file`,
     hidesOriginal: true,
   },
   {
     pattern: /ECONNRESET|EPIPE|other side closed|socket hang up|Connection closed unexpectedly/,
     cause: 'the server closed the connection without an answer',
-    mend: ({ turnTlsOn, tlsKey }) =>
-      turnTlsOn === undefined
-        ? `if it demands a client certificate, set ${tlsKey('cert_file')} and key_file; otherwise see its log`
-        : `if the port expects TLS, ${turnTlsOn}; otherwise see the server's log`,
+    mend: (settings) =>
+      settings.turnTlsOn === undefined
+        ? `${shortenHandshake(settings)}; if the server demands a client certificate, set ${settings.tlsKey('cert_file')} and key_file; otherwise see its log`
+        : `if the port expects TLS, ${settings.turnTlsOn}; otherwise see the server's log`,
   },
   {
     pattern: /(?:read|write) ETIMEDOUT/,
@@ -175,6 +175,11 @@ export function settingsWith(address: string, turnTlsOff: string): ConnectionSet
 
 /** An error whose message needs no further explanation, even if it quotes another error. */
 export class ExplainedError extends Error {}
+
+/** With post-quantum keys, the first message of TLS 1.3 needs two packets, and some firewalls reset the connection. */
+export function shortenHandshake({ tlsKey }: ConnectionSettings): string {
+  return `if a firewall cuts off TLS 1.3, set ${tlsKey('max_version')}: TLS12`
+}
 
 /** What to do about a host that does not answer. */
 export function checkRoute({ address }: ConnectionSettings): string {

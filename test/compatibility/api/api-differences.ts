@@ -17,7 +17,13 @@ export function expectedResponse({ sent, response }: RecordedCase): RecordedResp
 
 type Difference = (recorded: RecordedCase) => RecordedResponse
 
-const differences: readonly Difference[] = [addRouteLabels, addNosniff, replaceInvalidByte]
+const differences: readonly Difference[] = [
+  addRouteLabels,
+  addNosniff,
+  replaceInvalidByte,
+  keepMethod,
+  allowMoreOrigins,
+]
 
 /** Since 0.34, groups have the labels of their route. */
 function addRouteLabels({ sent, response }: RecordedCase): RecordedResponse {
@@ -36,4 +42,26 @@ function addNosniff({ response }: RecordedCase): RecordedResponse {
 function replaceInvalidByte({ sent, response }: RecordedCase): RecordedResponse {
   if (sent.bytes !== 'ff') return response
   return { ...response, body: JSON.parse(JSON.stringify(response.body).replace('\\\\xff', '\ufffd')) }
+}
+
+/** As in 0.35, a redirect keeps a method that writes. */
+function keepMethod({ sent, response }: RecordedCase): RecordedResponse {
+  return response.status === 301 && /^(?:POST|DELETE) /.test(sent.request) ? { ...response, status: 307 } : response
+}
+
+/** As in 0.35, an allowed origin may send DELETE and `Authorization`. */
+function allowMoreOrigins({ sent, response }: RecordedCase): RecordedResponse {
+  const {
+    origin,
+    'access-control-request-method': method,
+    'access-control-request-headers': names,
+  } = sent.headers ?? {}
+  if (origin === undefined || response.status === 401 || !sent.request.includes(' /api/v2/')) return response
+  const isPreflight = method !== undefined && method !== 'PUT'
+  const added = {
+    ...((isPreflight || sent.request.startsWith('DELETE')) && { 'access-control-allow-origin': '*' }),
+    ...(isPreflight && { 'access-control-allow-methods': method }),
+    ...(isPreflight && names && { 'access-control-allow-headers': names }),
+  }
+  return { ...response, headers: { ...response.headers, ...added } }
 }

@@ -45,6 +45,7 @@ type Serve = () => Promise<number>
 const raw = (behave: (socket: Socket) => void) => async () => (await fixture.serveRaw(behave)).port
 const silent = raw(() => {})
 const says = (text: string) => raw((socket) => socket.resume().write(text))
+const firewall = raw((socket) => socket.once('data', () => socket.resetAndDestroy()))
 const closed: Serve = async () => {
   const server = await fixture.serveRaw(() => {})
   await server.close()
@@ -112,6 +113,7 @@ describe('a mail', () => {
       { tls_config: { ...trusted.tls_config, server_name: '192.0.2.7' } },
       /certificate is for another name/,
     ],
+    ['a firewall that resets TLS 1.3', firewall, implicit, /tls_config\.max_version: TLS12/],
     ['a port of IMAP', says('* OK IMAP ready\r\n'), {}, /does not speak SMTP \(it says: \* OK IMAP ready\).*smarthost/],
     [
       'a refusal as greeting',
@@ -214,6 +216,7 @@ describe('a request', () => {
     ['an unknown host', closed, behind, {}, /host name is unknown \(lookup hook\.test.*the URL/],
     ['no answer of DNS', closed, 'http://slow.test', {}, /waiting for the address of the host.*resolv\.conf/],
     ['a closed port', closed, plain, {}, /nothing listens on the port \(connect ECONNREFUSED.*the URL/],
+    ['a firewall that resets TLS 1.3', firewall, secure, {}, /tls_config\.max_version: TLS12/],
     ['https to a plain port', http, secure, {}, /does not speak TLS; begin the URL with http:\/\//],
     ['http to a port with TLS', https(valid), plain, {}, /expects TLS.* begin the URL with https:\/\//],
     [

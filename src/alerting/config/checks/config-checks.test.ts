@@ -663,6 +663,25 @@ time_intervals: [{name: night, time_intervals: [{${night}}]}]`
     expect(about(await warningsOf(text))).toEqual([])
   })
 
+  test.each([
+    ['smtp_smarthost: smtp.office365.com:587, smtp_auth_username: a, smtp_auth_password: p', '', 1],
+    ['smtp_auth_username: a', "smarthost: 'SMTP.Office365.com:587', auth_password_file: /dev/null", 1],
+    ['smtp_smarthost: smtp.office365.com:25', '', 0],
+    ['smtp_smarthost: mail.example.org:587, smtp_auth_username: a, smtp_auth_password: p', '', 0],
+    [
+      'smtp_smarthost: smtp.office365.com:587, smtp_auth_username: a, smtp_auth_password: p',
+      "auth_xoauth2: {client_id: i, client_secret: s, token_url: 'https://h'}",
+      0,
+    ],
+  ])('mails with {%s} and {%s} get %s hints about Exchange Online', async (globals, own, count) => {
+    const text = `global: {smtp_from: a@example.org, ${globals}}
+route: {receiver: a}
+receivers: [{name: a, email_configs: [{to: b@example.org, ${own}}, {to: c@example.org, ${own}}]}]`
+    const about = (found: readonly string[]) => found.filter((each) => each.includes('Microsoft'))
+    expect(about(await hintsOf(text))).toEqual(Array(count).fill(expect.stringMatching(/^hint: .*auth_xoauth2/)))
+    expect(about(await warningsOf(text))).toEqual([])
+  })
+
   describe('a route to a receiver without integrations', () => {
     const pager = "{name: pager, webhook_configs: [{url: 'http://h'}]}"
     const withRoutes = (routes: string, { root = '', receiver = pager } = {}) => `

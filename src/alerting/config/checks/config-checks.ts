@@ -25,7 +25,7 @@ import { checkMatcherSlips } from './matcher-slips.ts'
 import { checkIntervalZones } from './missing-locations.ts'
 import { checkMutedWebhooks } from './muted-webhooks.ts'
 import { checkReceiversInUse } from './receivers-in-use.ts'
-import { checkRetiredServices } from './retired-services.ts'
+import { checkExchangePasswords, checkRetiredServices } from './retired-services.ts'
 import { checkRotationOrder } from './rotation-order.ts'
 import { checkRoutes } from './routes.ts'
 import { checkIgnoredIntervals, checkLoneShifts, checkShiftGaps } from './shift-gaps.ts'
@@ -88,6 +88,7 @@ const hintChecks: readonly ConfigCheck[] = [
   checkLastMinute,
   checkSwappedSeverities,
   checkMutedWebhooks,
+  checkExchangePasswords,
 ]
 
 /** The time of these grows much faster than the number of matchers. For bounded parts, only check-config runs them. */

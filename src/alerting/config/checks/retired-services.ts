@@ -1,5 +1,6 @@
-// Finds URLs of services that their vendors have retired, or will retire.
+// Finds services and logins that their vendors have retired, or will retire.
 
+import type { EmailConfig } from '../../../integrations/email/schema.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import { camelCase } from '../../../platform/schema/fields/object.ts'
 import { Secret } from '../../../platform/schema/secret.ts'
@@ -43,6 +44,26 @@ export function* checkRetiredServices({ config, decoded, context }: CheckedConfi
         const place = sectionOf(source, `${name}_configs`)[index] as object
         yield { range: context.positionOf(place, key).range, message: service.message, hint: service.hint }
       }
+    }
+  }
+}
+
+/** Yields one hint if a mail logs in to Exchange Online with a password. An administrator can still allow that. */
+export function* checkExchangePasswords({ config, decoded, context }: CheckedConfig): Generator<Finding> {
+  const written = new Map(decoded.receivers.map((receiver) => [receiver.name, receiver]))
+  for (const receiver of config.receivers) {
+    for (const { name, index, config: entry } of receiver.integrations) {
+      const { smarthost, authUsername, authXoauth2 } = entry as EmailConfig // The name is checked below.
+      const source = written.get(receiver.name)
+      if (name !== 'email' || source === undefined || authUsername === '' || authXoauth2 !== undefined) continue
+      if (!/^smtp\.office365\.com\.?$/i.test(smarthost?.host ?? '')) continue
+      yield {
+        range: context.positionOf(sectionOf(source, 'email_configs')[index] as object, 'auth_password').range,
+        message:
+          'Microsoft has announced that passwords for smtp.office365.com are off by default since the end of 2026',
+        hint: 'Log in with auth_xoauth2 instead, or ask your administrator whether passwords are still allowed.',
+      }
+      return
     }
   }
 }

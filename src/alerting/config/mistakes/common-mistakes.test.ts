@@ -344,6 +344,11 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
       '2:3: unknown key "external_url" in global. Use the --web.external-url flag.',
     ],
     [
+      'the users of the web configuration',
+      top('basic_auth_users: {ada: hash}'),
+      '4:1: unknown key "basic_auth_users" in the configuration. It belongs in a file of its own, which you pass as --web.config.file.',
+    ],
+    [
       'keys of mails and chats in a webhook',
       webhook('url: http://x.example\n    title: x\n    subject: x'),
       '6:5: unknown key "title" in a webhook. Use payload, which replaces the whole body.',

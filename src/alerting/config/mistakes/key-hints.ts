@@ -154,6 +154,8 @@ export function createKeyHint(): KeyHint {
     if (key === 'time_zone' && known.includes('location')) return 'Use location.'
     if (known.includes(`smtp_${key}`)) return `For email, use smtp_${key}.`
     if (known.includes('http_config') && httpKeys.includes(key)) return inHttpConfig(key)
+    if (webFileKeys.includes(key) && !object.endsWith('the overlay'))
+      return 'It belongs in a file of its own, which you pass as --web.config.file.'
     const nearest = nearestName(key, known)
     if (nearest !== undefined) return `Did you mean "${nearest}"?`
     owners ??= findOwners()
@@ -173,6 +175,9 @@ export function createKeyHint(): KeyHint {
 
 /** The keys of the web configuration that an overlay can have. */
 const webKeys = ['tocsin', 'basic_auth_users', 'basic_auth_excluded_paths']
+
+/** The keys that only the file of --web.config.file has. */
+const webFileKeys = [...webKeys, 'tls_server_config', 'http_server_config']
 
 /** Returns, for each key of the configuration, the names of the objects that can contain the key. */
 function findOwners(): ReadonlyMap<string, readonly string[]> {

@@ -6,20 +6,19 @@ import { text, texts, toggle } from '../../../platform/command-line/flag-kinds.t
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
-import { jsonLine, localTimes } from '../output/output-format.ts'
+import { jsonLine } from '../output/output-format.ts'
 import { isTerminal, printRemark } from '../output/terminal.ts'
 import {
   matcherMode,
   readMatcher,
   readPairs,
-  readStartTime,
   userName,
   wireMatcher,
   wireTime,
   withAlertName,
 } from '../read-arguments.ts'
 import { describeEffect } from '../silence-effect.ts'
-import { endOfSilence } from '../silence-period.ts'
+import { endOfSilence, reportStart, startOfSilence } from '../silence-period.ts'
 
 export const silenceAdd = defineCommand({
   name: 'add',
@@ -44,7 +43,7 @@ export const silenceAdd = defineCommand({
     const matchers = withAlertName(operands, mode, { isAmtool, io }).map((each) => readMatcher(each, mode))
     if (matchers.length === 0) throw new CommandLineError('no matchers specified')
     const clock = new SystemClock()
-    const startsAt = readStartTime('start', flags.start) ?? wireTime(clock.now())
+    const startsAt = startOfSilence(flags) ?? wireTime(clock.now())
     const endsAt = endOfSilence({ startsAt, end: flags.end, duration: flags.duration })
     if (flags['require-comment'] && flags.comment === '') {
       throw new CommandLineError('a comment is required: add --comment="the reason"')
@@ -64,11 +63,9 @@ export const silenceAdd = defineCommand({
       key: 'silenceID',
     })
     io.stdout(asksForJson ? jsonLine({ silenceID }) : `${silenceID}\n`)
+    reportStart(startsAt, { flags, io })
     // With `ID=$(tocsin silence add …)`, a person still reads stderr.
     if (!isTerminal(io, 'stderr')) return 0
-    // At 22:42, `--start=22:30` means tomorrow.
-    if (Date.parse(startsAt) > clock.now())
-      printRemark(io, `The silence is not active yet: it starts at ${localTimes(flags)(startsAt)}.`)
     // The silence exists, whatever becomes of this question.
     printRemark(io, await describeEffect(api, matchers).catch(() => 'The silence is saved.'))
     return 0

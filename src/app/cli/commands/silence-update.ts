@@ -6,9 +6,9 @@ import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { printSilences } from '../output/format-silences.ts'
-import { readStartTime, userName } from '../read-arguments.ts'
+import { userName } from '../read-arguments.ts'
 import { silenceById } from '../silence-by-id.ts'
-import { checkPeriod, endOfSilence } from '../silence-period.ts'
+import { checkPeriod, endOfSilence, reportStart, startOfSilence } from '../silence-period.ts'
 
 export const silenceUpdate = defineCommand({
   name: 'update',
@@ -35,6 +35,7 @@ export const silenceUpdate = defineCommand({
         key: 'silenceID',
       })
       updated.push({ ...changed, id: silenceID })
+      if (flags.start !== '') reportStart(changed.startsAt, { flags, io })
     }
     printSilences(updated, { io, flags })
     return 0
@@ -49,8 +50,9 @@ interface Changes {
 }
 
 function changesOf(silence: WireSilence, { start, end, duration, comment }: Changes): Partial<WireSilence> {
-  const startsAt = readStartTime('start', start) ?? silence.startsAt
-  const endsAt = end === '' && duration === '' ? silence.endsAt : endOfSilence({ startsAt, end, duration })
+  const keepsEnd = end === '' && duration === ''
+  const startsAt = startOfSilence({ start, end: keepsEnd ? silence.endsAt : end, duration }) ?? silence.startsAt
+  const endsAt = keepsEnd ? silence.endsAt : endOfSilence({ startsAt, end, duration })
   checkPeriod(startsAt, endsAt)
   return { startsAt, endsAt, ...(comment !== '' && { comment }) }
 }

@@ -121,7 +121,13 @@ const slackInherited = inherited('slack', [
   ['a token file', 'slack_app_token_file: t', '{}'],
   ['an app_url', 'slack_app_url: "https://g.example/app"', '{app_token: t}'],
   ['a URL beside a token', 'slack_app_token: t', '{api_url: "https://x.example"}'],
-  ['a URL file beside a token', 'slack_app_token: t', '{api_url_file: f}'],
+  // The recorded version ignores the file, and posts with the token.
+  [
+    'a URL file beside a token',
+    'slack_app_token: t',
+    '{api_url_file: f}',
+    { ...printed, noLongerPrinted: /^ +(?:authorization:\n.*\n.*|(?:api_url|app_token): <secret>)\n/gm },
+  ],
   ['a token beside a URL', 'slack_api_url: "https://g.example"', '{app_token: t}'],
   ['a token and its own URL', 'slack_app_token: t, slack_api_url: "https://slack.com/api/chat.postMessage"', '{}'],
   [

@@ -12,7 +12,7 @@ export interface ConfigCase {
    */
   readonly ours?: { readonly accepted: boolean; readonly why: string }
   /** Text that the recorded version prints, and a later one does not. */
-  readonly noLongerPrinted?: string
+  readonly noLongerPrinted?: string | RegExp
 }
 
 type Options = Omit<ConfigCase, 'name' | 'text'>

@@ -71,6 +71,11 @@ const cases: readonly IntegrationCase[] = [
     config: entry(
       `title: "${'ü'.repeat(251)}", message: "${'ä'.repeat(1025)}", url: "${'x'.repeat(513)}", url_title: "${'y'.repeat(600)}"`,
     ),
+    ours: {
+      why: 'Pushover refuses a url_title of more than 100 characters',
+      requests: (recorded) =>
+        recorded.map((one) => ({ ...one, url: one.url.replace('y×600', `${'y'.repeat(99)}%E2%80%A6`) })),
+    },
   },
   {
     name: 'a message that ends in blanks where it is cut',

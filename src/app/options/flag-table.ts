@@ -140,7 +140,7 @@ export const serverFlags = {
   }),
   'web.cors.origin': text({
     placeholder: 'REGEXP',
-    help: 'Regular expression for other origins whose pages may use the API, matched against the whole origin: `https?://(a|b)\\.example\\.org`. None are allowed by default. With `.*`, any web page can create silences.',
+    help: 'Regular expression for other origins whose pages may use the API, matched against the whole origin: `https?://(a|b)\\.example\\.org`. None are allowed by default. With `.*`, any web page can create and expire silences.',
   }),
   'web.max-body-size': bytes({
     default: '32MiB',

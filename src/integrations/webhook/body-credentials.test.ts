@@ -51,7 +51,10 @@ test.each([
   ['body: {link: "https://h/?a=1&token=zq#b"}', '{"link":"https://h/?a=1\\u0026token=«zq#b»"}'],
   ['body: {token: "zq1zq2-{{ .Status }}"}', '{"token":"«zq1zq2»-firing"}'],
   ['body: {token: "{{ .Status }}:zq1zq2"}', '{"token":"firing:«zq1zq2»"}'],
-  ['form: {key: "zq-{{ .Status }}"}', 'key=«zq»-firing'],
+  ['form: {key: "zq1-{{ .Status }}"}', 'key=«zq1»-firing'],
+  ['body: {paramName: token, paramValue: zq}', '{"paramName":"token","paramValue":"«zq»"}'],
+  [`body: '{"paramName": "token", "paramValue": "zq"}'`, '{"paramName": "token", "paramValue": "«zq»"}'],
+  [`body: '{"name": "a", "secretValue": "zq"}'`, '{"name": "a", "secretValue": "«zq»"}'],
   [`body: {token: '{{ printf "%s" "zq1zq2" }}'}`, '{"token":"«zq1zq2»"}'],
   [`body: {token: '{{ if eq .Status "firing" }}zq1zq2{{ else }}zq2zq1{{ end }}'}`, '{"token":"«zq1zq2»"}'],
   [`body: '{"token": "zq1zq2-{{ .Status }}", "a": "b"}'`, '{"token": "«zq1zq2»-firing", "a": "b"}'],
@@ -125,6 +128,12 @@ test.each([
   const { sent, payload, status } = await send(options)
   expect(payload).toBe(sent)
   expect(status.match(/zq/g)).toEqual(options.match(/zq/g))
+})
+
+test('a word beside a template stays readable in the history, unless its key leaves no doubt', async () => {
+  const { payload, status } = await send('form: {dedup_key: "zq-{{ .Status }}", token: "zq-{{ .Status }}"}')
+  expect(payload).toBe('dedup_key=zq-firing&token=<redacted>-firing')
+  expect(status).not.toContain('zq')
 })
 
 test.each(['disk', '42', 'full'])('`key: %s` is hidden only after its key', async (word) => {

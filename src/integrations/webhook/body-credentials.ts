@@ -6,7 +6,7 @@ import type { Field } from '../../platform/schema/field.ts'
 import { Secret, secretMark } from '../../platform/schema/secret.ts'
 import { type YamlValue, yamlList, yamlText } from '../../platform/schema/yaml/yaml-value.ts'
 import { renderTree } from '../rendering/render-tree.ts'
-import { isCredentialName, isDistinctive, pairFields } from './credential-names.ts'
+import { isCredentialName, isDistinctive, isPlainWord, pairFields } from './credential-names.ts'
 import { credentialsInText, literalsOf } from './credentials-in-text.ts'
 
 interface Credential {
@@ -56,7 +56,9 @@ export function secretsOfBody(
 function withoutActions(credential: Credential): readonly Credential[] {
   if (!credential.value.includes('{{')) return [credential]
   const parts = literalsOf(credential.value).map((text) => /[\p{L}\d](?:.*[\p{L}\d])?/su.exec(text)?.[0] ?? '')
-  return parts.filter((part) => !/^(?:Bearer|Basic|Token|)$/i.test(part)).map((value) => ({ ...credential, value }))
+  const isSecret = (part: string) =>
+    !/^(?:Bearer|Basic|Token|)$/i.test(part) && !isPlainWord(credential.pairName ?? credential.name, part)
+  return parts.filter(isSecret).map((value) => ({ ...credential, value }))
 }
 
 /**

@@ -17,8 +17,8 @@ export function isCredentialName(name: string): boolean {
 
 export const pairNames = 'name|key|field|header|param|parameter'
 
-/** The fields of a pair such as `{name: token, value: abc123}`. */
-export const pairFields = { name: new RegExp(`^(?:${pairNames})$`, 'i'), value: /^values?$/i }
+/** The fields of a pair such as `{name: token, value: abc123}`, or `ParameterKey` and `ParameterValue`. */
+export const pairFields = { name: new RegExp(`(?:${pairNames})$`, 'i'), value: /values?$/i }
 
 /**
  * Whether a credential is unlikely to occur in a message by chance, so that it can be hidden wherever it appears.
@@ -28,6 +28,11 @@ export function isDistinctive(name: string, value: string): boolean {
   if (certainName.test(name)) return value.length >= (/^[a-z]*$/i.test(value) ? 8 : 6)
   const words = value.match(/[a-z\d]{8,}/gi) ?? []
   return words.some((word) => word.length >= 20 || (/\d/.test(word) && (/[a-z]/i.test(word) || word.length >= 12)))
+}
+
+/** Whether a literal part of a template is only a word, such as `prod` in `dedup_key: prod-{{ .Status }}`. */
+export function isPlainWord(name: string, part: string): boolean {
+  return !certainName.test(name) && !/\d/.test(part) && !isDistinctive(name, part)
 }
 
 function wordsOf(name: string): readonly string[] {

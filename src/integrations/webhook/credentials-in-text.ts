@@ -37,7 +37,7 @@ const valuePatterns: Readonly<Record<string, RegExp>> = {
 }
 
 /** The field of a pair that has its name, such as `"name": "token"`. */
-const naming = new RegExp(String.raw`\b(?:${pairNames})(?:\\?["'])?\s*[:=>]\s*(?:\\?["'])?(\w[\w.-]{0,99})`, 'gi')
+const naming = new RegExp(String.raw`(?:${pairNames})(?:\\?["'])?\s*[:=>]\s*(?:\\?["'])?(\w[\w.-]{0,99})`, 'gi')
 
 const actions = /\{\{.*?(?:\}\}|$)/gs
 const controlAction = /^\{\{-?\s*(?:if|else|end|range|with)\b/
@@ -67,7 +67,8 @@ export function credentialsInText(template: string): readonly TextField[] {
   for (let match = names.exec(text); match !== null; match = names.exec(text)) {
     const [whole, writtenName = ''] = match
     const name = percentDecoded(writtenName)
-    const pairName = pairFields.value.test(name) ? pairNameAround(text, match.index) : undefined
+    const isPaired = pairFields.value.test(name) && !isCredentialName(name)
+    const pairName = isPaired ? pairNameAround(text, match.index) : undefined
     if (!isCredentialName(pairName ?? name)) continue
     const { found, end } = readValue(text, { name, separator: whole.trimEnd().slice(-1), start: names.lastIndex })
     for (const field of found) {

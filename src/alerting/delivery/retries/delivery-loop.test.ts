@@ -230,7 +230,7 @@ test.each([
   ['for at least ten seconds, although the next flush is due earlier', { untilNextFlush: 2 * second }, 10],
   ['for at least ten seconds, although it starts shortly before the next flush', { after: 299 * second }, 309],
   ['no longer than between two flushes, although the clock was set back', { after: -day }, 300 - 86_400],
-])('an attempt that hangs may take %s; then the next one follows at once', async (_, setting, expected) => {
+])('an attempt that hangs may take %s; then the next one follows its pause', async (_, setting, expected) => {
   const { untilNextFlush = 5 * minute, after = 0 } = setting as { untilNextFlush?: number; after?: number }
   let hangs = true
   const { clock, deliveries, attempts } = setUp((delivery, signal) => {
@@ -241,20 +241,19 @@ test.each([
   const flushed = notification(['1'], clock.now())
   clock.step(clock.now() + after)
   const delivered = deliveries.notify({ ...flushed, untilNextFlush }, {})
-  await clock.advance(5 * minute)
+  await clock.advance(6 * minute)
+  expect(attempts.map(({ at }) => at)).toEqual([expected, expected + 0.5])
   expect(await delivered).toBe(true)
-  expect(attempts.map(({ at }) => at)).toEqual([expected, expected])
 })
 
-test('the pause before a retry counts from the start of the failed attempt', async () => {
+test('the pause before a retry counts from the end of the failed attempt', async () => {
   const { clock, notify, sent, deliveries } = setUp(
     () => new Promise((resolve) => clock.at(clock.now() + 0.7 * second, () => resolve(failed))),
   )
   void notify('1')
-  await clock.advance(5 * second)
-  // The pauses are 0.5, 0.75, 1.125 and 1.6875 s. The first attempt takes longer than its pause, so the retry follows
-  // at once.
-  expect(sent.map(({ at }) => at)).toEqual([0, 0.7, 1.45, 2.575, 4.2625])
+  await clock.advance(6 * second)
+  // The pauses are 0.5, 0.75 and 1.125 s.
+  expect(sent.map(({ at }) => at)).toEqual([0, 1.2, 2.65, 4.475])
   await deliveries.close()
 })
 

@@ -66,6 +66,11 @@ export interface Cluster extends AsyncDisposable {
   /** Why a notification may be sent more than once at the moment. Undefined while all instances reach each other. */
   readonly problem: string | undefined
   /**
+   * The addresses of the configured peers that were stopped more than a minute ago. That is no `problem`, because a
+   * stopped instance sends nothing, and a planned stop must page no one.
+   */
+  readonly stopped?: readonly string[] | undefined
+  /**
    * Whether anyone who reaches this instance's cluster port can become an instance, because no certificate is verified.
    */
   readonly isOpenToAll: boolean

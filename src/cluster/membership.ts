@@ -58,8 +58,8 @@ export class Membership {
   }
 
   /**
-   * The names of the instances whose configuration differs from this one's, once that has lasted longer than a rolling
-   * reload.
+   * The addresses and names of the instances whose configuration differs from this one's, once that has lasted longer
+   * than a rolling reload.
    */
   get differingInstances(): readonly string[] {
     return this.#differing
@@ -86,7 +86,10 @@ export class Membership {
     const own = this.#configHash
     const others = this.#cluster.members.filter(({ configHash = own }) => own !== undefined && configHash !== own)
     this.#differsSince = others.length === 0 ? undefined : (this.#differsSince ?? now)
-    const differing = now - (this.#differsSince ?? now) >= maxReloadTime ? others.map(({ name }) => name) : []
+    const differing =
+      now - (this.#differsSince ?? now) >= maxReloadTime
+        ? others.map(({ name, address }) => `${address} (${name})`)
+        : []
     if (`${differing}` === `${this.#differing}`) return
     this.#differing = differing
     this.#bus.emit({ type: 'problems changed' })

@@ -384,7 +384,7 @@ test('a crashed instance is no longer a problem once its host name has another a
   const [a] = await instances.startAll('a', 'b')
   instances.network.crash('10.0.0.2')
   await instances.clock.advance(20 * second)
-  expect(a.cluster.problem).toBe('a replica cannot be reached')
+  expect(a.cluster.problem).toBe('the replica at 10.0.0.2:9094 cannot be reached')
   instances.hosts.set('b', ['10.0.0.3'])
   await instances.start('b', { peerName: 'new b' })
   await instances.clock.advance(16 * second)
@@ -456,4 +456,42 @@ test('a log entry from next year neither postpones repeats nor hides later entri
     await clock.advance(second)
     expect(a.notificationLog.find('group', integration)?.data).toEqual({ count })
   }
+})
+
+describe('a stopped instance', () => {
+  async function stopped() {
+    const instances = new Instances()
+    const [a, b] = await instances.startAll('a', 'b')
+    const ended = b.cluster[Symbol.asyncDispose]()
+    await instances.clock.advance(50 * second)
+    await ended
+    return { instances, a: a.cluster }
+  }
+
+  test('is named after a minute, and until it is back, but is no problem', async () => {
+    const { instances, a } = await stopped()
+    expect(a.stopped).toEqual([])
+    await instances.clock.advance(15 * second)
+    expect([a.stopped, a.problem]).toEqual([['10.0.0.2:9094'], undefined])
+    await instances.clock.advance(7 * hour)
+    expect([a.stopped, a.problem]).toEqual([['10.0.0.2:9094'], undefined])
+    await instances.start('b')
+    await instances.clock.advance(5 * second)
+    expect(a.stopped).toEqual([])
+  })
+
+  test.each([[[]], [['10.0.0.3']]])('is not named if its host name resolves to %j', async (addresses) => {
+    const { instances, a } = await stopped()
+    instances.hosts.set('b', addresses)
+    await instances.clock.advance(2 * minute)
+    expect(a.stopped).toEqual([])
+  })
+
+  test('is not mistaken for a crashed one', async () => {
+    const instances = new Instances()
+    const [a] = await instances.startAll('a', 'b')
+    instances.network.crash('10.0.0.2')
+    await instances.clock.advance(2 * minute)
+    expect([a.cluster.stopped, a.cluster.problem]).toEqual([[], 'the replica at 10.0.0.2:9094 cannot be reached'])
+  })
 })

@@ -245,8 +245,12 @@ class GossipCluster implements Cluster {
 
   get problem(): string | undefined {
     const { missing } = this.#peers
-    if (missing === 0) return undefined
-    return missing === 1 ? 'a replica cannot be reached' : `${missing} replicas cannot be reached`
+    if (missing.length === 0) return undefined
+    return `the ${missing.length === 1 ? 'replica' : 'replicas'} at ${missing.join(', ')} cannot be reached`
+  }
+
+  get stopped(): readonly string[] {
+    return this.#peers.stopped
   }
 
   get isOpenToAll(): boolean {

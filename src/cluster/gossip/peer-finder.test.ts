@@ -64,7 +64,7 @@ test.each<[string, string[], Record<string, string>, number]>([
   ['one of two with IPv4 only is down', [b, c], { [b]: b }, 1],
 ])('the count of missing peers: %s', async (_, addresses, answers, missing) => {
   const { finder, warnings } = await join(addresses, answers)
-  expect([finder.missing, finder.lost, warnings.length]).toEqual([missing, missing, missing])
+  expect([finder.missing.length, finder.lost, warnings.length]).toEqual([missing, missing, missing])
 })
 
 test.each([
@@ -74,5 +74,5 @@ test.each([
   const { finder, members } = await join([b6, b], { [b]: b })
   members.pop()
   finder.memberLeft(memberAt(b), isGone)
-  expect(finder.missing).toBe(missing)
+  expect(finder.missing).toHaveLength(missing)
 })

@@ -4,7 +4,7 @@
 import { type HostPort, joinHostPort } from '../../formats/go/host-port.ts'
 import { errorMessage } from '../../model/error-message.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
-import { type Duration, type Instant, second } from '../../model/time/instant.ts'
+import { type Duration, type Instant, minute, second } from '../../model/time/instant.ts'
 import { type Clock, every, pause, type Timer } from '../../platform/event-loop/clock.ts'
 import type { HostResolver } from '../../platform/network/dns/host-resolver.ts'
 import type { Memberlist } from '../memberlist/memberlist.ts'
@@ -42,6 +42,9 @@ const startRetryInterval: Duration = 250
  */
 const pingInterval: Duration = 500
 
+/** A replica that is only restarted is back within this time. */
+const maxRestartTime: Duration = minute
+
 interface PeerAddress extends MemberAddress {
   /** The name of the member at this address, if it is known. */
   readonly name?: string | undefined
@@ -66,6 +69,15 @@ export class PeerFinder {
   readonly #addresses = new Map<HostPort, readonly string[]>()
   /** The peers whose names were looked up, and have never had an address. */
   readonly #unresolved = new Set<HostPort>()
+  /**
+   * What the peers resolved to at the last refresh. Unlike in `#addresses`, a name that has lost its address has none.
+   */
+  #listed: readonly string[] = []
+  /**
+   * The addresses at which a member has answered, and since when it no longer does. They include those at which a
+   * member listens although it advertises another one.
+   */
+  readonly #silentSince = new Map<string, Instant | undefined>()
   readonly #timers: Timer[]
   /** Whether the pings still have to be started. A server that never has a peer need not wake up for them. */
   #awaitsFirstLoss: boolean
@@ -86,15 +98,24 @@ export class PeerFinder {
   }
 
   /**
-   * The number of members that cannot be reached, but may still run and notify. A peer whose name has never had an
-   * address is one of them.
+   * The addresses of the members that cannot be reached, but may still run and notify. A peer whose name has never had
+   * an address is one of them.
    */
-  get missing(): number {
-    return this.#lostMembers().filter(({ isGone }) => !isGone).length + this.#unresolved.size
+  get missing(): readonly string[] {
+    const lost = this.#lostMembers().filter(({ isGone }) => !isGone)
+    return [...lost.map(addressText), ...Array.from(this.#unresolved, joinHostPort)]
+  }
+
+  /** See `Cluster.stopped`. None of them is `missing`. */
+  get stopped(): readonly string[] {
+    const now = this.#options.clock.now()
+    const isAway = (address: string): boolean => now - (this.#silentSince.get(address) ?? now) >= maxRestartTime
+    return this.#listed.filter((address) => isAway(address) && this.#lost.get(address)?.isGone !== false)
   }
 
   memberJoined(member: PeerAddress): void {
     this.#lost.delete(addressText(member))
+    this.#silentSince.set(addressText(member), undefined)
     for (const [address, lost] of this.#lost) {
       if (lost.name !== undefined && lost.name === member.name) this.#lost.set(address, { ...lost, isGone: true })
     }
@@ -104,6 +125,7 @@ export class PeerFinder {
   memberLeft({ ip, port, name }: PeerAddress, isGone = false): void {
     const { clock } = this.#options
     this.#lost.set(addressText({ ip, port }), { ip, port, name, isGone, since: clock.now() })
+    this.#noteSilence({ ip, port })
     if (this.#awaitsFirstLoss) this.#timers.push(every(clock, pingInterval, () => void this.#pingLost()))
     this.#awaitsFirstLoss = false
   }
@@ -183,8 +205,15 @@ export class PeerFinder {
       this.memberJoined(address)
       return undefined
     } catch (error) {
+      this.#noteSilence(address)
       return errorMessage(error)
     }
+  }
+
+  #noteSilence(member: MemberAddress): void {
+    const address = addressText(member)
+    if (this.#silentSince.has(address))
+      this.#silentSince.set(address, this.#silentSince.get(address) ?? this.#options.clock.now())
   }
 
   /** Returns the addresses of a peer, and none when its name cannot be resolved now. */
@@ -216,7 +245,12 @@ export class PeerFinder {
     const { peers, bus, list } = this.#options
     const isMember = ({ ip, port }: MemberAddress): boolean =>
       list.members.some((member) => member.ip === ip && member.port === port)
-    for (const peer of (await Promise.all(peers.map((peer) => this.#resolve(peer)))).flat()) {
+    const resolved = (await Promise.all(peers.map((peer) => this.#resolve(peer)))).flat()
+    this.#listed = [...new Set(resolved.map(addressText))]
+    const known = new Set([...this.#addresses.values()].flat())
+    for (const [address, since] of this.#silentSince)
+      if (since !== undefined && !known.has(address)) this.#silentSince.delete(address)
+    for (const peer of resolved) {
       // `#reconnect` takes care of lost members.
       if (isMember(peer) || this.#lost.has(addressText(peer))) continue
       const isJoined = (await this.#join(peer)) === undefined

@@ -184,6 +184,10 @@ class EngineCluster implements Cluster {
     return peers === undefined ? `the engine of the cluster cannot be used: ${this.#problem}` : peers.problem
   }
 
+  get stopped(): readonly string[] | undefined {
+    return this.#options.peers?.stopped
+  }
+
   get isOpenToAll(): boolean {
     return this.#options.peers?.isOpenToAll ?? false
   }

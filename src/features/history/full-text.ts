@@ -12,6 +12,9 @@ const maxScannedAlerts = 20_000
 const maxInnerWords = 5
 const minInnerLength = 3
 
+/** Each way to divide the words of a search takes a query. */
+const maxWays = 12
+
 /**
  * Returns a query that finds all alerts that the matchers accept, and perhaps others. Returns undefined if there is no
  * such query. The index contains the name of each label directly before its value, so the query searches for both as
@@ -26,21 +29,68 @@ export function labelQuery(matchers: readonly Matcher[]): string | undefined {
   return conditions.join(' AND ') || undefined
 }
 
+/** Returns a full-text query that requires all words of a text. Returns undefined if the text has no words. */
+export function wordQuery(text: string): string | undefined {
+  return wordsIn(text).map(prefixQuery).join(' AND ') || undefined
+}
+
+/** One way in which an entry can have all words of a search. */
+export interface WordPlaces {
+  /** The queries for the entry's own text. */
+  readonly entry: readonly string[]
+  /** The queries for the labels of one of its alerts. */
+  readonly alert: readonly string[]
+  /** The words that name its event, such as `inhibited`. */
+  readonly event: readonly string[]
+}
+
 /**
- * Returns a full-text query that requires all words of a text. Returns undefined if the text has no words.
- * @param longerWords returns the words that may stand for a word, as `findLongerWords` does
+ * Returns the ways to divide the words of a text. In `DiskFull lead`, the first word is in the labels of an alert, and
+ * the second in the entry of a notification, which have separate indexes. Undefined if the text has no words.
  */
-export function wordQuery(text = '', longerWords?: (word: string) => Iterable<string>): string | undefined {
-  const words = text.split(/[\s*]+/).filter(hasWords)
-  const choices = words.map((word, index) => [word, ...((index < maxInnerWords && longerWords?.(word)) || [])])
-  return choices.map((each) => `(${each.map((word) => `${quoted(word)} *`).join(' OR ')})`).join(' AND ') || undefined
+export function placeWords(
+  database: Database.Database,
+  text: string,
+  isEvent: (word: string) => boolean,
+): readonly WordPlaces[] | undefined {
+  const words = wordsIn(text)
+  let ways: readonly WordPlaces[] = [{ entry: [], alert: [], event: [] }]
+  for (const [index, word] of words.entries()) {
+    const choices = [word, ...(index < maxInnerWords ? findLongerWords(database, word) : [])]
+    const query = `(${choices.map(prefixQuery).join(' OR ')})`
+    const has = (place: 'entry' | 'alert'): boolean =>
+      words.length === 1 ||
+      database.prepare(`SELECT 1 FROM ${place}_text WHERE ${place}_text MATCH ? LIMIT 1`).get(query) !== undefined
+    const places = (['entry', 'alert'] as const).filter(has)
+    ways = ways
+      .flatMap((way) => [
+        ...places.map((place) => ({ ...way, [place]: [...way[place], query] })),
+        ...(isEvent(word.toLowerCase()) ? [{ ...way, event: [...way.event, word.toLowerCase()] }] : []),
+      ])
+      .sort((one, other) => strayWords(one) - strayWords(other))
+      .slice(0, maxWays)
+  }
+  return words.length === 0 ? undefined : ways
+}
+
+/** If a sentence can be divided in too many ways, those count that keep most of its words together. */
+function strayWords({ entry, alert }: WordPlaces): number {
+  return Math.min(entry.length, alert.length)
+}
+
+function wordsIn(text: string): readonly string[] {
+  return text.split(/[\s*]+/).filter(hasWords)
+}
+
+function prefixQuery(word: string): string {
+  return `${quoted(word)} *`
 }
 
 /**
  * The index finds only the beginnings of words. So this returns the words in the labels of the newest alerts that end
  * in a given one: `postgresqldeadlocks` for `deadlocks`.
  */
-export function findLongerWords(database: Database.Database, word: string): ReadonlySet<string> {
+function findLongerWords(database: Database.Database, word: string): ReadonlySet<string> {
   const found = new Set<string>()
   if (word.length < minInnerLength) return found
   const pattern = new RegExp(`(?<![\\p{L}\\p{N}])[\\p{L}\\p{N}]{1,100}?${quoteMeta(word)}`, 'giu')

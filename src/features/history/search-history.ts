@@ -8,7 +8,7 @@ import { LabelSet } from '../../model/labels/label-set.ts'
 import { Matcher, matchAll } from '../../model/matchers/matcher.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { type Clock, processCpuTime } from '../../platform/event-loop/clock.ts'
-import { findLongerWords, labelQuery, wordQuery } from './full-text.ts'
+import { labelQuery, placeWords, type WordPlaces } from './full-text.ts'
 import {
   coverageKinds,
   endedUnsent,
@@ -73,8 +73,8 @@ interface Condition {
 }
 
 interface PreparedQuery extends HistoryQuery {
-  /** The full-text query for `text`. */
-  readonly words: string | undefined
+  /** Where the words of `text` may be. */
+  readonly words: readonly WordPlaces[] | undefined
 }
 
 class SlowMatchersError extends Error {}
@@ -111,7 +111,8 @@ function search(database: Database.Database, query: HistoryQuery, clock: Pick<Cl
   const matchers = (query.matchers ?? []).map(({ type, name, value }) => new Matcher(type, name, value))
   // Defining a function makes SQLite compile all statements again.
   if (matchers.length > 0) registerMatchers(database, matchers, clock)
-  const words = wordQuery(query.text, (word) => findLongerWords(database, word))
+  const words = placeWords(database, query.text ?? '', (word) => eventWords.has(word))
+  if (words?.length === 0) return { entries: [] }
   const source = sourceOf(database, { ...query, words }, matchers)
   const ofAlerts = source.isComplete ? [] : alertConditions({ ...query, words }, matchers)
   const conditions = [...fieldConditions(query), ...ofAlerts]
@@ -181,27 +182,35 @@ export function receiverCondition(receiver: string, mayBeRota = false): Conditio
   return mayBeRota ? either(own, { sql, values: [end, end] }) : own
 }
 
+/** The words with which a line of the history says what has happened. No index has them. */
+const eventWords: ReadonlyMap<string, string> = new Map([
+  ['fired', "e.kind = 'alert firing'"],
+  ['resolved', "e.kind = 'alert resolved' OR e.details ->> 'reason' LIKE '%alerts resolved'"],
+  ['notified', "e.kind = 'notification sent'"],
+  ['failed', "e.kind LIKE '% failed'"],
+  ['acknowledged', "e.kind = 'alert acknowledged'"],
+  ['escalated', "e.kind = 'escalation requested' OR e.details ->> 'escalatedFrom' IS NOT NULL"],
+  ['silenced', "e.kind = 'silence created' OR e.details ->> 'reason' = 'silenced'"],
+  ['inhibited', "e.details ->> 'reason' = 'inhibited'"],
+  ['muted', "e.details ->> 'reason' IN ('muted', 'inactive')"],
+])
+
 /** The conditions for the alerts of an entry. A single alert has to meet all of them. */
 function* alertConditions({ fingerprint, words }: PreparedQuery, matchers: readonly Matcher[]): Generator<Condition> {
   const ofAlert: Condition[] = []
   if (fingerprint !== undefined) ofAlert.push({ sql: 'a.fingerprint = ?', values: [fingerprint] })
   if (matchers.length > 0) ofAlert.push({ sql: 'matches(a.id, a.labels)', values: [] })
-  if (words !== undefined) {
-    const inEntry: Condition = {
-      sql: 'EXISTS (SELECT 1 FROM entry_text WHERE entry_text MATCH ? AND rowid = e.id)',
-      values: [words],
-    }
-    const inAlert: Condition = {
-      sql: 'EXISTS (SELECT 1 FROM alert_text WHERE alert_text MATCH ? AND rowid = a.id)',
-      values: [words],
-    }
-    if (ofAlert.length === 0) {
-      yield either(inEntry, hasAlert([inAlert]))
-      return
-    }
-    ofAlert.push(either(inEntry, inAlert))
-  }
-  if (ofAlert.length > 0) yield hasAlert(ofAlert)
+  // The plus keeps SQLite from looking up each row that the index finds.
+  const isAmong = (id: string, { sql, values }: Condition): Condition => ({ sql: `+${id} IN (${sql})`, values })
+  const ways = (words ?? [{ entry: [], alert: [], event: [] }]).map(({ entry, alert, event }) => {
+    const own = alert.length > 0 ? [...ofAlert, isAmong('a.id', rowsWith('alert_text', alert))] : ofAlert
+    return all([
+      ...event.map((word) => ({ sql: `(${eventWords.get(word)})`, values: [] })),
+      ...(entry.length > 0 ? [isAmong('e.id', rowsWith('entry_text', entry))] : []),
+      ...(own.length > 0 ? [hasAlert(own)] : []),
+    ])
+  })
+  yield ways.reduce(either)
 }
 
 function hasAlert(conditions: readonly Condition[]): Condition {
@@ -287,7 +296,7 @@ function sourceOfAlert(fingerprint: string): Source {
 
 /** Finds the entries of alerts with certain labels, all in one step. Returns undefined if there are too many. */
 function sourceWithLabels(database: Database.Database, phrases: string): Source | undefined {
-  const { sql, values } = entriesOf(rowsWith('alert_text', phrases))
+  const { sql, values } = entriesOf(rowsWith('alert_text', [phrases]))
   if (database.prepare(`${sql} LIMIT ?`).all(...values, maxSelected + 1).length > maxSelected) return undefined
   return {
     ...allEntries,
@@ -297,28 +306,29 @@ function sourceWithLabels(database: Database.Database, phrases: string): Source 
 }
 
 /** Finds the entries of each step that have certain words, or whose alerts have them. */
-function sourceWithWords(database: Database.Database, words: string): Source {
+function sourceWithWords(database: Database.Database, ways: readonly WordPlaces[]): Source {
+  if (ways.some(({ entry, alert }) => entry.length + alert.length === 0)) return allEntries
   const idRange = database.prepare<(string | number)[], { first: number; last: number }>(
     'SELECT min(id) AS first, max(id) AS last FROM entries e WHERE (e.at, e.id) < (?, ?) AND (e.at, e.id) >= (?, ?)',
   )
-  const entries = rowsWith('entry_text', words)
-  const alerts = rowsWith('alert_text', words)
-  const isFrequent = database.prepare(`${alerts.sql} LIMIT ?`).all(...alerts.values, 1001).length > 1000
+  const entries = ways.flatMap(({ entry }) => (entry.length > 0 ? rowsWith('entry_text', entry) : []))
+  const alerts = ways.flatMap(({ entry, alert }) => (entry.length > 0 ? [] : rowsWith('alert_text', alert)))
+  const isFrequent = alerts.some(
+    ({ sql, values }) => database.prepare(`${sql} LIMIT ?`).all(...values, 1001).length > 1000,
+  )
   return {
     ...allEntries,
-    isComplete: true,
+    isComplete: ways.every(({ entry, alert, event }) => event.length === 0 && entry.length * alert.length === 0),
     // With a frequent word, a few entries fill the page.
     entriesPerStep: isFrequent ? entriesPerStep : entriesPerTextStep,
     inStep({ before, end = { at: Number.NEGATIVE_INFINITY, id: 0 } }) {
       const { first = 0, last = 0 } = idRange.get(before.at, before.id, end.at, end.id) ?? {}
-      const withWords: Condition = {
-        sql: `e.id IN (
-          ${entries.sql} AND rowid BETWEEN ? AND ?
-          UNION ALL ${entriesOf(alerts).sql} AND at BETWEEN ? AND ?
-        )`,
-        values: [...entries.values, first, last, ...alerts.values, end.at, before.at],
-      }
-      return all([withWords, allEntries.inStep({ before, end })])
+      const parts = [
+        ...entries.map((rows) => all([rows, { sql: 'rowid BETWEEN ? AND ?', values: [first, last] }])),
+        ...alerts.map((rows) => all([entriesOf(rows), { sql: 'at BETWEEN ? AND ?', values: [end.at, before.at] }])),
+      ]
+      const sql = `e.id IN (${parts.map((part) => part.sql).join(' UNION ALL ')})`
+      return all([{ sql, values: parts.flatMap(({ values }) => values) }, allEntries.inStep({ before, end })])
     },
   }
 }
@@ -329,9 +339,9 @@ function between(columns: string, { before, end }: Step): Condition {
   return end === undefined ? older : all([older, { sql: `(${columns}) >= (?, ?)`, values: [end.at, end.id] }])
 }
 
-/** Selects the rows of a full-text index that match a full-text query. */
-function rowsWith(index: 'alert_text' | 'entry_text', text: string): Condition {
-  return { sql: `SELECT rowid FROM ${index} WHERE ${index} MATCH ?`, values: [text] }
+/** Selects the rows of a full-text index that match all of the full-text queries. */
+function rowsWith(index: 'alert_text' | 'entry_text', queries: readonly string[]): Condition {
+  return { sql: `SELECT rowid FROM ${index} WHERE ${index} MATCH ?`, values: [queries.join(' AND ')] }
 }
 
 /** @param alerts selects the ids of alerts */

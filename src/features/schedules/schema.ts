@@ -69,6 +69,7 @@ export const WireOccurrence = w.component('Occurrence', 'One time that a schedul
     '`planned` means that there is no silence yet. `pending`, `active` and `expired` are the states of the silence.',
   ),
   silenceID: w.optional(w.text),
+  planned: w.optional(WirePeriod, 'Present in `next` if a user has extended or moved the silence: the time that the schedule gives it.'),
 })
 export type WireOccurrence = w.Json<typeof WireOccurrence>
 
@@ -77,7 +78,7 @@ export const WireSchedule = w.component('Schedule', 'A schedule. It can be poste
   id: w.text,
   matchers: w.list(WireMatcher),
   updatedAt: w.time,
-  next: w.about(w.list(WireOccurrence), 'The first ten occurrences that have not ended.'),
+  next: w.about(w.list(WireOccurrence), 'The first ten occurrences that have not ended, with the times of their silences.'),
   skipped: w.optional(w.list(WireOccurrence), 'All occurrences that are skipped or expired, and have not ended. Absent if there are none.'),
   edited: w.optional(w.list(WireOccurrence), 'The occurrences whose pending or active silence a user has extended or edited. Absent if there are none.'),
   leftAlone: w.optional(
@@ -98,7 +99,7 @@ const badSkip = 'scheduleID and startsAt must be strings, and isSkipped must be 
 
 export const WireSkip = w.component('Skip', 'The body of POST /api/tocsin/v1/schedules/skip.', {
   scheduleID: v.string(badSkip),
-  startsAt: w.about(v.string(badSkip), 'The start of the occurrence.'),
+  startsAt: w.about(v.string(badSkip), 'The start of the occurrence, as planned or as moved.'),
   isSkipped: w.optional(v.boolean(badSkip), 'False restores an occurrence that was skipped, or whose silence was expired. True by default.'),
 })
 export type WireSkip = w.Json<typeof WireSkip>

@@ -1,5 +1,6 @@
 // `schedule`: the commands for recurring silences.
 
+import { droppedSkips, endedOccurrences } from '../../../features/schedules/save-effects.ts'
 import type { WireOccurrence, WirePeriod, WireSchedule, WireSkip } from '../../../features/schedules/schema.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
@@ -59,8 +60,9 @@ const update = defineCommand({
   flags: scheduleFlags,
   run: async ({ flags, operands: [id], io }) => {
     await using api = await connect({ flags, io })
+    const before = await getSchedule(api, id)
     // A replica of an earlier release refuses the two lists.
-    const { skipped, edited = [], ...schedule } = await getSchedule(api, id)
+    const { skipped, edited = [], ...schedule } = before
     const saved = await api.post<WireSchedule>(root, withFlags(schedule, flags), { key: 'id' })
     printSchedules([saved], { flags, io })
     const kept = [...(saved.edited ?? []), ...(saved.leftAlone ?? [])].map(({ startsAt }) => startsAt)
@@ -69,6 +71,11 @@ const update = defineCommand({
         io,
         `The window at ${localTimes(flags)(startsAt)} has lost its edits, because its time or matchers changed.`,
       )
+    const now = Date.parse(saved.updatedAt)
+    for (const { startsAt } of endedOccurrences(before, saved.next, now))
+      printRemark(io, `The window that was running since ${localTimes(flags)(startsAt)} has ended.`)
+    for (const { startsAt } of droppedSkips(before, saved, now))
+      printRemark(io, `The skip of ${localTimes(flags)(startsAt)} no longer applies, because no window begins then.`)
     printLeftAlone(saved, io)
     return 0
   },
@@ -110,7 +117,7 @@ const skip = defineCommand({
   run: async ({ flags, operands: [id], io }) => {
     await using api = await connect({ flags, io })
     const schedule = await getSchedule(api, id)
-    const startsAt = flags.at || schedule.next[0]?.startsAt
+    const startsAt = flags.at || (schedule.next[0]?.planned ?? schedule.next[0])?.startsAt
     if (startsAt === undefined) throw new CommandLineError('the schedule has no more occurrences')
     const body: WireSkip = { scheduleID: schedule.id, startsAt, isSkipped: !flags.undo }
     io.stdout(formatOccurrences([await api.post<WireOccurrence>(`${root}/skip`, body, { key: 'state' })], flags))

@@ -4,7 +4,7 @@
 import type { Caller } from '../../../api/identity/caller.ts'
 import { Location } from '../../../formats/go/time/location.ts'
 import type { Silence } from '../../../model/silence.ts'
-import { day, type Instant } from '../../../model/time/instant.ts'
+import { type Duration, day, hour, type Instant } from '../../../model/time/instant.ts'
 import { formatZonedTime } from '../../../model/time/zoned-time.ts'
 import { keepsTime } from '../keeps-time.ts'
 import { LinkedSilences } from '../linked-silences.ts'
@@ -134,9 +134,12 @@ function unchangedBy(
   return (start) => keepsTime(wirePeriod(start, previous.recurrence.duration), periods, now)
 }
 
+/** A window that moves from 23:30 to 00:30 is still that of the same night. */
+const maxMoveOverMidnight: Duration = 6 * hour
+
 /**
  * Maps the start of each occurrence that is the only one of its day in both recurrences to its new start, if that
- * differs. Today's occurrences count even if they have ended.
+ * differs: a near one, or else that of the same day. Today's occurrences count even if they have ended.
  */
 async function findMoves(
   deps: ScheduleDeps,
@@ -144,19 +147,31 @@ async function findMoves(
 ): Promise<ReadonlyMap<Instant, Instant>> {
   const [previous, next] = recurrences.map(({ cron, rrule, timeZone, start }) => [cron, rrule, timeZone, start].join())
   if (previous === next) return new Map()
-  const [before, after] = await Promise.all(recurrences.map((recurrence) => startsByDay(deps, recurrence)))
+  const [before, after] = await Promise.all(recurrences.map((recurrence) => onlyStartsByDay(deps, recurrence)))
+  const later = [...(after?.values() ?? [])]
   const moves = new Map<Instant, Instant>()
-  for (const [date, [from, ...others]] of before ?? []) {
-    const [to, ...more] = after?.get(date) ?? []
-    if (from !== undefined && to !== undefined && from !== to && others.length + more.length === 0) moves.set(from, to)
+  for (const from of before?.values() ?? []) {
+    const to = later.find((start) => Math.abs(start - from) <= maxMoveOverMidnight)
+    if (to !== undefined) moves.set(from, to)
   }
-  return moves
+  const taken = new Set(moves.values())
+  for (const [date, from] of before ?? []) {
+    const to = after?.get(date)
+    if (to !== undefined && !moves.has(from) && !taken.has(to)) moves.set(from, to)
+  }
+  return new Map([...moves].filter(([from, to]) => from !== to))
 }
 
-async function startsByDay(deps: ScheduleDeps, recurrence: Recurrence): Promise<ReadonlyMap<string, Instant[]>> {
+/** Returns the start of each day that has exactly one occurrence, by its date. */
+async function onlyStartsByDay(deps: ScheduleDeps, recurrence: Recurrence): Promise<ReadonlyMap<string, Instant>> {
   const expansion = await deps.schedules.expand({ recurrence, now: deps.clock.now() - day })
   const zone = Location.parse(recurrence.timeZone)
-  return Map.groupBy('problem' in expansion ? [] : expansion.starts, (at) => formatZonedTime(at, zone).slice(0, 10))
+  const byDay = Map.groupBy('problem' in expansion ? [] : expansion.starts, (at) =>
+    formatZonedTime(at, zone).slice(0, 10),
+  )
+  return new Map(
+    [...byDay].flatMap(([date, starts]) => (starts.length === 1 ? starts.map((at) => [date, at] as const) : [])),
+  )
 }
 
 /**

@@ -23,6 +23,7 @@ import {
   expandedSchedule,
   expandRequested,
   getSchedule,
+  movedOccurrences,
   nextStarts,
   type ScheduleDeps,
   scheduleResponse,
@@ -125,10 +126,14 @@ export async function postSkip(context: ChangeContext, body: WireSkip): Promise<
   if (!found.ok) return found.response
   const schedule = found.value
   const span = parseZonedTime(startsAt, Location.parse(schedule.recurrence.timeZone))
-  const [start, another] = nextStarts(deps, schedule).filter((at) => span && span.first <= at && at <= span.last)
+  const isMeant = (at: Instant): boolean => span !== undefined && span.first <= at && at <= span.last
+  const view = viewOf(deps)
+  const moved = movedOccurrences(view, schedule)
+  const planned = [...new Set([...nextStarts(deps, schedule), ...moved.keys()])].filter(isMeant)
+  const movedThere = [...moved].flatMap(([at, { startsAt }]) => (isMeant(Date.parse(startsAt)) ? at : []))
+  const [start, another] = planned.length > 0 ? planned : movedThere
   if (start === undefined) return errorResponse(400, `none of the next occurrences begins at ${startsAt}`)
   if (another !== undefined) return errorResponse(400, `several occurrences begin on ${startsAt}: add the time`)
-  const view = viewOf(deps)
   const before = wireOccurrence(view, schedule, start)
   if (!isSkipped && before.state !== 'skipped' && before.state !== 'expired') return jsonResponse(before)
   const occurrence = store.occurrence(schedule, start)

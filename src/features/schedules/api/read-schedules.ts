@@ -153,6 +153,27 @@ export function nextStarts({ schedules, clock }: ScheduleDeps, schedule: Schedul
   return schedules.runner.expansionOf(schedule)?.starts.filter((start) => start > earliest) ?? []
 }
 
+/**
+ * Returns the occurrences whose silences a user has extended or moved, by their planned start. They have the times of
+ * these silences, which may last beyond the planned end.
+ */
+export function movedOccurrences(view: ScheduleView, schedule: Schedule): ReadonlyMap<Instant, WireOccurrence> {
+  const moved = new Map<Instant, WireOccurrence>()
+  for (const start of view.linked.startsOf(schedule)) {
+    const occurrence = view.schedules.store.occurrence(schedule, start)
+    const [silence] = view.linked.current(occurrence)
+    const edits = silence && editsOf(silence, occurrence, view.clock.now())
+    if (silence === undefined || (edits?.startsAt ?? edits?.endsAt) === undefined) continue
+    moved.set(start, {
+      ...wireOccurrence(view, schedule, start),
+      startsAt: isoTime(silence.startsAt.at),
+      endsAt: isoTime(silence.endsAt.at),
+      planned: wirePeriod(start, schedule.recurrence.duration),
+    })
+  }
+  return moved
+}
+
 /** Reads all silences and skips, so a request calls it once and not for each schedule. */
 export function viewOf(deps: ScheduleDeps): ScheduleView {
   const linked = new LinkedSilences(deps.silences, deps.clock.now())
@@ -196,6 +217,8 @@ function wireSchedule(view: ScheduleView, schedule: Schedule): WireSchedule {
     .map((start) => schedules.store.occurrence(schedule, start))
     .filter((occurrence) => linked.current(occurrence).some((silence) => editsOf(silence, occurrence, clock.now())))
     .map(({ startsAt }) => describe(startsAt))
+  const moved = movedOccurrences(view, schedule)
+  const asPlanned = starts.filter((start) => !moved.has(start)).slice(0, previewLength)
   return {
     id,
     matchers: matchers.map(({ type, ...rest }) => ({ ...rest, isRegex: type.endsWith('~'), isEqual: type[0] === '=' })),
@@ -205,7 +228,9 @@ function wireSchedule(view: ScheduleView, schedule: Schedule): WireSchedule {
     comment,
     annotations,
     updatedAt: isoTime(updatedAt),
-    next: starts.slice(0, previewLength).map(describe),
+    next: [...moved.values(), ...asPlanned.map(describe)]
+      .sort((one, other) => Date.parse(one.startsAt) - Date.parse(other.startsAt))
+      .slice(0, previewLength),
     ...(skipped.length > 0 && { skipped }),
     ...(edited.length > 0 && { edited }),
     ...(problem !== undefined && { problem }),

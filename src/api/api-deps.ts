@@ -107,6 +107,8 @@ export interface ClusterView {
   readonly state: 'settling' | 'ready'
   /** Why notifications may be sent more than once. Undefined while all instances reach each other. */
   readonly problem: string | undefined
+  /** See `Cluster.stopped`. */
+  readonly stopped?: readonly string[] | undefined
   /**
    * Undefined if the instances do not reach each other through an engine. Its problem is undefined while the engine can
    * be used.
@@ -149,6 +151,8 @@ export interface ResultSources {
     readonly quarantinedFiles: readonly { readonly path: string; readonly at: Instant; readonly bytes: number }[]
     /** The URL with which links in notifications begin, if --web.external-url is not set. */
     readonly defaultExternalURL?: string
+    /** Whether the server has started without any alert. */
+    readonly hasStartedEmpty?: boolean
   }
 }
 

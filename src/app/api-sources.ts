@@ -125,9 +125,9 @@ function latestResult(
 
 /** Returns undefined when clustering is disabled. */
 function clusterView(cluster: Cluster, hasLogins: boolean): ClusterView | undefined {
-  const { state, name, members, problem, engine, clockOffset, isOpenToAll } = cluster
+  const { state, name, members, problem, stopped, engine, clockOffset, isOpenToAll } = cluster
   if (state === 'disabled') return undefined
-  return { state, name, members, problem, engine, clockOffset, bypassesLogins: hasLogins && isOpenToAll }
+  return { state, name, members, problem, stopped, engine, clockOffset, bypassesLogins: hasLogins && isOpenToAll }
 }
 
 function onCallFor({ route, key, labels }: Group, { deliveries }: Coordinator, now: Instant): GroupView['onCall'] {

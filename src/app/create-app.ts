@@ -141,6 +141,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const http = httpMetrics()
   const views = new ViewsFile(options.web.viewsFile, (err) => logger.error('The views file is invalid', { err }))
   const refusals = opened.use(new RefusalWatch({ clock, bus, onGap: () => void coordinator.unconfirmed.rejected() }))
+  const hasStartedEmpty = alerts.size === 0
   const api: ApiDeps = {
     refusals,
     ...apiSources({ ...parts, lastResults, hasLogins: web.hasLogins }),
@@ -161,6 +162,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     metrics: () => metrics.expose(),
     operation: () => ({
       ...operation.state,
+      hasStartedEmpty,
       directory: options.storagePath,
       problem: storage.problem,
       quarantinedFiles: storage.quarantinedFiles(),

@@ -21,7 +21,8 @@ export function trackDestinations({
     const { receivers } = coordinator.config
     for (const { name: receiver, integrations } of previous) {
       // Hashing the options of all receivers would slow down each reload.
-      if (!integrations.some(({ name, index }) => lastResults.recordOf({ receiver, name, index }).lastFailed)) continue
+      const records = integrations.map(({ name, index }) => lastResults.recordOf({ receiver, name, index }))
+      if (!records.some(({ lastFailed, failedTest }) => lastFailed ?? failedTest)) continue
       const current = receivers.find(({ name }) => name === receiver)?.integrations ?? []
       lastResults.reconfigured(receiver, withKeys(integrations), withKeys(current))
     }

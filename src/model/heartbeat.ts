@@ -1,5 +1,6 @@
 // The state of the heartbeats that Tocsin expects, and of the one that it sends.
 
+import type { LabelSet } from './labels/label-set.ts'
 import type { Matcher } from './matchers/matcher.ts'
 import type { Duration, Instant } from './time/instant.ts'
 
@@ -11,6 +12,8 @@ export interface HeartbeatState {
   /** Undefined if no instance of the cluster has ever received it. */
   readonly lastReceived: Instant | undefined
   readonly isMissing: boolean
+  /** Those of the alert that fires while it is missing. */
+  readonly labels: LabelSet
 }
 
 /** The heartbeat that this instance sends. */

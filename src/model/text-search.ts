@@ -10,12 +10,12 @@ const maxWords = 12
 export type TextSearch = (labelValues: readonly string[], annotations: Pick<LabelSet, 'get'>) => boolean
 
 /**
- * Each word must be in a label's value or in the alert's text, in any case. A `*` stands for any text. Returns
- * undefined if there is no word.
+ * Each word, and each phrase in quotes, must be in a label's value or in the alert's text, in any case. A `*` stands
+ * for any text. Returns undefined if there is no word.
  */
 export function textSearch(text: string): TextSearch | undefined {
-  const words = (text.match(/\S{1,200}/g) ?? []).slice(0, maxWords)
-  const patterns = words.map(patternOf)
+  const terms = text.matchAll(/["“„]([^"“”]{1,200})["“”]|['‘]([^'’]{1,200})['’](?!\S)|\S{1,200}/g).take(maxWords)
+  const patterns = Array.from(terms, ([word, inDouble, inSingle]) => patternOf(inDouble ?? inSingle ?? word))
   if (patterns.length === 0) return undefined
   return (values, annotations) =>
     patterns.every(
@@ -30,7 +30,8 @@ export function textSearch(text: string): TextSearch | undefined {
  * long.
  */
 function patternOf(word: string): Pick<RegExp, 'test'> {
-  const pieces = word.split('*').map((piece) => new RegExp(piece.replace(/[\\^$.+?()[\]{}|]/g, '\\$&'), 'gi'))
+  const sourceOf = (piece: string): string => piece.replace(/[\\^$.+?()[\]{}|]/g, '\\$&').replace(/(?<=\S)\s+/g, '\\s+')
+  const pieces = word.split('*').map((piece) => new RegExp(sourceOf(piece), 'gi'))
   const test = (text: string): boolean => {
     let position = 0
     return pieces.every((piece) => {

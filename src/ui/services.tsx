@@ -29,6 +29,11 @@ export interface Services {
   readonly settings: Settings
   readonly toasts: Toasts
   readonly shortcuts: Shortcuts
+  /**
+   * A dialog that the frame renders, because the component that has opened it may vanish: a storm can push an alert's
+   * line out of the list while someone types a note for it.
+   */
+  readonly dialog: Observable<ReactNode>
   /** Whether code or styles that the page loads on demand have failed to load. */
   readonly isPartMissing: Observable<boolean>
   /** The name of the open page. The title of the browser's tab contains it. */
@@ -92,6 +97,7 @@ export function createServices(root: URL): Services {
     settings: new Settings(),
     toasts: new Toasts(),
     shortcuts: new Shortcuts(),
+    dialog: new Observable<ReactNode>(undefined),
     isPartMissing: new Observable(false),
     pageName: new Observable(''),
     viewAlerts: new Observable<ViewAlerts | undefined>(undefined),

@@ -31,12 +31,14 @@ export function formatUrlSearch(params: Readonly<Record<string, unknown>>): stri
 
 /**
  * Programs, such as the urlquery function of Go's templates, escape braces and equals signs, and write a space as `+`.
- * A text with an unescaped brace or equals sign was written by a person. In such a text, `+` is a plus sign, for
- * example of a regular expression.
+ * They leave `~` alone. A text with another unescaped sign of a matcher was at least partly written by a person. There,
+ * `+` is a plus sign, for example of a regular expression, unless it stands between two matchers.
  */
 function decode(text: string): string {
-  const isHandwritten = /[{}=~]/.test(text)
-  const spaced = isHandwritten ? text : text.replaceAll('+', ' ')
+  const isHandwritten = /[{}=!]/.test(text)
+  const spaced = isHandwritten
+    ? text.replace(/(?<=[{,]|%2C)\+(?=\w+(?:[=!]|%3D|%21))/gi, ' ')
+    : text.replaceAll('+', ' ')
   try {
     return decodeURIComponent(spaced)
   } catch {

@@ -72,6 +72,8 @@ async function goOffline(page: Page): Promise<void> {
 async function removeAlerts(page: Page): Promise<void> {
   const json = { ...((await fixture.router.get('/api/tocsin/v1/groups')) as object), groups: [], alerts: [] }
   await page.route('**/api/tocsin/v1/groups?*', (route) => route.fulfill({ json }))
+  const { heartbeats, ...operation } = (await fixture.router.get('/api/tocsin/v1/operation')) as { heartbeats: unknown }
+  await page.route('**/api/tocsin/v1/operation', (route) => route.fulfill({ json: operation }))
   await page.reload()
 }
 

@@ -369,7 +369,7 @@ test('without alerts: how to send one, and later when the last one resolved', as
   await using quiet = await pageFixture({ configuration })
   await using opened = await quiet.open('/alerts')
   const { page } = opened
-  await page.getByRole('heading', { name: 'All quiet' }).waitFor()
+  await page.getByRole('heading', { name: 'Waiting for alerts' }).waitFor()
   expect(await page.locator('pre').innerText()).toContain(`${quiet.router.url}/api/v2/alerts`)
   await quiet.fire({ labels: { alertname: 'Short' } })
   await expect.poll(() => linesOf(page).count()).toBe(1)
@@ -420,13 +420,13 @@ test('while alerts are being rejected, neither the page nor the wall says that a
   await using wall = await rejecting.open('/wall')
   await list.page.getByRole('heading', { name: 'Alerts are not reaching Tocsin' }).waitFor()
   await wall.page.getByText('alerts are being rejected').waitFor()
-  for (const { page } of [list, wall]) expect(await page.getByText('All quiet').count()).toBe(0)
+  for (const { page } of [list, wall]) expect(await page.getByText(/All quiet|Waiting for alerts/).count()).toBe(0)
 })
 
 test('below a prefix', async () => {
   await using prefixed = await pageFixture({ configuration, prefix: '/am/x' })
   await using opened = await openPage(prefixed.browser, `${prefixed.router.url}/am/x/#/alerts`)
-  await opened.page.getByRole('heading', { name: 'All quiet' }).waitFor()
+  await opened.page.getByRole('heading', { name: 'Waiting for alerts' }).waitFor()
   await opened.page.getByText('live', { exact: true }).waitFor()
   expect(opened.complaints).toEqual([])
 })

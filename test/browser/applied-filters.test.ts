@@ -3,7 +3,7 @@
 // @module-tag browser
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type PageFixture, pageFixture } from '../support/page-fixture.ts'
+import { type PageFixture, pageFixture, skipFirstMinutes } from '../support/page-fixture.ts'
 
 let fixture: PageFixture
 
@@ -16,6 +16,7 @@ afterAll(() => fixture?.[Symbol.asyncDispose]())
 test.each(['alerts', 'wall', 'matrix'])('%s names its filter, and is quiet only if that is valid', async (screen) => {
   await using opened = await fixture.open(`/${screen}?receiver=db-team&search=replica`)
   const { page } = opened
+  await skipFirstMinutes(page)
   const quiet = screen === 'matrix' ? 'No matching alerts' : 'All quiet'
   const text = () => page.locator('main').innerText()
   await expect.poll(text).toContain(quiet)

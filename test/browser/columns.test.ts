@@ -100,7 +100,7 @@ test.for(['instance="cmp-2*"', 'instance=~"cmp-2*"'])('%s is offered as a wildca
     await using opened = await fixture.open(`${address}?filter={${matcher}}`, wide)
     await opened.page.getByRole('button', { name: 'Did you mean instance=~"cmp-2.*"?' }).click()
     if (address !== '/alerts') await opened.page.locator('summary', { hasText: 'cmp-2' }).click()
-    await opened.page.getByText('cmp-29', { exact: true }).waitFor()
+    await opened.page.getByText('cmp-29', { exact: true }).and(opened.page.locator(':not(option)')).waitFor()
   }
 })
 

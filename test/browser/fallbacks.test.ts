@@ -47,7 +47,7 @@ test('the pages show who stands in, what waits for a digest, and which heartbeat
   await page.getByText(', the fallback for pager, was notified').waitFor()
   await page.getByRole('link', { name: /^Alerts/ }).click()
   await page.getByText('operations is standing in').waitFor()
-  await page.getByRole('link', { name: 'Status 1 failing receiver' }).waitFor()
+  await page.getByRole('link', { name: /^Status heartbeat missing: \w+, 1 failing receiver$/ }).waitFor()
   expect(await page.getByText('is failing').count()).toBe(1)
   expect(await accessibilityFaults(page)).toEqual([])
   expect(opened.complaints).toEqual([])

@@ -6,7 +6,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { openPage, type PageFixture, pageFixture } from '../support/page-fixture.ts'
+import { openPage, type PageFixture, pageFixture, skipFirstMinutes } from '../support/page-fixture.ts'
 import { freePort } from '../support/processes/free-port.ts'
 import { startNginx } from '../support/processes/nginx.ts'
 import { roundRobinProxy } from '../support/servers/round-robin-proxy.ts'
@@ -96,6 +96,7 @@ test.each([
 ])('%s stops saying "%s"', async (path, current, outdated) => {
   await using opened = await openPage(fixture.browser, `${url}/#${path}`)
   const { page } = opened
+  await skipFirstMinutes(page)
   await page.getByText(current).waitFor()
   upstream.intercept = faults['500']
   await refresh(page)

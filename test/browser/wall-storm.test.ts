@@ -7,7 +7,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { CDPSession } from 'playwright-core'
 import { expect, test } from 'vitest'
-import { type FiredAlert, pageFixture } from '../support/page-fixture.ts'
+import { type FiredAlert, pageFixture, skipFirstMinutes } from '../support/page-fixture.ts'
 
 const duration = Number(process.env.WALL_MINUTES ?? 0.5) * 60_000
 const sampleCount = 15
@@ -45,6 +45,7 @@ test('heap, nodes and listeners stay level in a storm', { timeout: duration + 30
   await fixture.fire(...alerts(0, firing, 60))
   await using opened = await fixture.open('/wall?view=Storm')
   const { page } = opened
+  await skipFirstMinutes(page)
   await page.getByRole('listitem').first().waitFor()
   const loadedAt = await page.evaluate(() => performance.timeOrigin)
   const session = await page.context().newCDPSession(page)

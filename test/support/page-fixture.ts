@@ -185,3 +185,12 @@ export async function chooseInView(page: Page, ...items: readonly string[]): Pro
       .first()
       .click()
 }
+
+/** Reloads the page as if the server had run for longer than the two minutes in which it waits for alerts. */
+export async function skipFirstMinutes(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    const { parse } = JSON
+    JSON.parse = (text, reviver) => parse(String(text).replace('"awaitsAlertsUntil"', '"ignored"'), reviver)
+  })
+  await page.reload()
+}

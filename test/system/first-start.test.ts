@@ -19,7 +19,7 @@ async function start(opened: AsyncDisposableStack, ...flags: readonly string[]) 
   const url = /url=(http:\/\/localhost:\d+)/.exec(server.output())?.[1] ?? ''
   const page = await opened.use(await openBrowser()).newPage()
   await page.goto(url)
-  await page.getByText('All quiet').waitFor()
+  await page.getByText('Waiting for alerts').waitFor()
   const testWebhook = async (): Promise<void> => {
     await page.goto(`${url}/#/status`)
     await page.getByRole('button', { name: 'Test webhook' }).click()

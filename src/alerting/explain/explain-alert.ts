@@ -3,15 +3,17 @@
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { ConfigOrigin } from '../../model/config-origin.ts'
+import { pathOfKey } from '../../model/delivery-path.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification, NotificationReason } from '../../model/notification.ts'
 import type { Silence } from '../../model/silence.ts'
-import { hour, type Instant } from '../../model/time/instant.ts'
+import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { type Chunked, mapChunked } from '../../platform/event-loop/chunked.ts'
 import type { AlertRules } from '../config/alert-rules.ts'
+import type { NotificationUpdate } from '../delivery/deduplication/notification-update.ts'
 import type { GroupHandle } from '../delivery/delivery-layer.ts'
-import type { DeliveryStatus } from '../delivery/delivery-status.ts'
+import { type DeliveryStatus, firingMessage } from '../delivery/delivery-status.ts'
 import type { Target } from '../delivery/retries/delivery-loops.ts'
 import { groupKeyFor, snapshotOf } from '../dispatch/group.ts'
 import type { FlushContext } from '../flush/flush-context.ts'
@@ -52,6 +54,8 @@ export interface ExplainedGroup {
   readonly destinations: readonly ExplainedDestination[]
   /** The steps that the alert has reached, and those for which it waits. */
   readonly steps: readonly ExplainedDestination[]
+  /** For each step of the route: its receiver, or the member of its rota who has got the alert, or would get it. */
+  readonly stepReceivers: readonly string[]
 }
 
 /**
@@ -103,6 +107,8 @@ export interface ExplainedTarget extends Target {
   readonly isAcknowledged: boolean
   /** The first message from now on that has the alert. Undefined if none is expected, and for a fallback. */
   readonly next: Forecast | undefined
+  /** When the digest is due, if a rate limit keeps the alert from the integration until then, or is going to. */
+  readonly heldUntil: Instant | undefined
   /** The last of these messages up to the explained time, and the first after it. Undefined if they are not known. */
   readonly around: { readonly last: Forecast | undefined; readonly next: Forecast | undefined } | undefined
 }
@@ -175,6 +181,8 @@ function* explainGroup(alert: Alert, route: Route, sources: ExplanationSources):
   const joinsAt = isOpen ? firstFlushFrom(at, flushes) : Math.max(at + route.groupWait, sources.startAt())
   const judgedAt = grouped === undefined || hasEnded ? joinsAt : wasFlushed ? at : Math.max(at, flushes?.first ?? at)
   const suppressions = suppressionsAt(at, { alone, route }, sources)
+  const explainedSteps = yield* explainSteps()
+  const known = Map.groupBy(explainedSteps, ({ groupKey }) => pathOfKey(groupKey).rota?.name)
   return {
     route,
     groupKey: key,
@@ -189,9 +197,14 @@ function* explainGroup(alert: Alert, route: Route, sources: ExplanationSources):
       snapshot,
       handle: group,
       flushes,
+      firstStep: route.escalate[0]?.after,
       addressedAt: grouped ? Math.max(at, (group?.timer.flushes === 0 && flushes?.first) || at) : joinsAt,
     }),
-    steps: yield* explainSteps(),
+    steps: explainedSteps,
+    stepReceivers: route.escalate.map(
+      ({ receiver, after }) =>
+        known.get(receiver)?.shift()?.receiver ?? sources.rotas.resolve(receiver, judgedAt + after),
+    ),
   }
 
   function* explainSteps(): Chunked<readonly ExplainedDestination[]> {
@@ -269,10 +282,12 @@ interface Subject {
    * For a step that is still to come, it is the step's due time, even if that is before the explained time.
    */
   readonly addressedAt: Instant
+  /** How long after the group's first notification a step follows. */
+  readonly firstStep?: Duration | undefined
 }
 
 function* explainDestinations(
-  { snapshot, handle, flushes, addressedAt }: Subject,
+  { snapshot, handle, flushes, addressedAt, firstStep }: Subject,
   about: LabelSet,
   sources: ExplanationSources,
 ): Chunked<readonly ExplainedDestination[]> {
@@ -286,6 +301,12 @@ function* explainDestinations(
     handle,
   )
   const isAcknowledged = acknowledgements.covers(passed)
+  /** For a group that does not exist yet, and so has no forecast. */
+  const firstDigest = (update: NotificationUpdate, { integration }: Target): Instant | undefined => {
+    const step = firstStep !== undefined && { nextStep: { after: firstStep, at: addressedAt + firstStep } }
+    const first = deliveries.rotaDelivery.toOnCall({ ...passed, ...step, now: addressedAt })
+    return deliveries.rateLimits.digestFor(update, first, integration)?.dueAt
+  }
   return yield* mapChunked(destinations, function* ({ notification: { receiver, groupKey }, dueAt, targets }, index) {
     return {
       receiver,
@@ -298,12 +319,16 @@ function* explainDestinations(
         const isClosed = closer.expectedAt(at, { ...snapshot, groupKey }, target).length > 0
         const own = index === 0 ? forecaster : undefined
         const nearest = own && isForeseeable ? yield* around(at, own, own.flushes(target, about)) : undefined
+        const next = own && (yield* own.next(target, about))
+        const digestAt = own ? next?.by === 'digest' && next.at : index === 0 && update && firstDigest(update, target)
+        const hasAlert = firingMessage(status) !== undefined
         return {
           ...target,
           status,
           reason: update?.alerts.length ? update.reason : isClosed ? 'all alerts resolved' : undefined,
           isAcknowledged,
-          next: own && (yield* own.next(target, about)),
+          next,
+          heldUntil: !hasAlert && digestAt && digestAt > at ? digestAt : undefined,
           // The forecast of a step ends when the escalation restarts, so what it has last may not be the last message.
           around: snapshot.path.step && !nearest?.next ? undefined : nearest,
         }

@@ -38,6 +38,7 @@ export const liveEvents = [
   'config refused',
   'kubernetes state changed',
   'problems changed',
+  'heartbeat changed',
   'cluster changed',
   'cluster clocks compared',
   'rows shared',
@@ -128,6 +129,7 @@ export class ChangeCounter {
         this.#notifications.sent += event.count
         return true
       case 'problems changed':
+      case 'heartbeat changed':
       case 'cluster changed':
       case 'cluster clocks compared':
       case 'kubernetes state changed':

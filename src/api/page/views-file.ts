@@ -19,6 +19,7 @@ const view = object(
   {
     name: member(text, 'The name in the menu of the page.'),
     matchers: member(matchers, 'The view shows alerts that match all of these matchers.'),
+    search: member(text, 'The view shows alerts that have all of these words in their labels or texts.'),
     receiver: member(regexp, 'The view shows alerts of receivers whose whole name matches this regular expression.'),
     states: member(
       optional(list(choice(states, { what: 'state' }))),
@@ -148,6 +149,7 @@ export function parseViews(source: string, file: string): WireViews {
 function toWireView({
   name,
   matchers,
+  search,
   receiver,
   states,
   groupBy,
@@ -159,6 +161,7 @@ function toWireView({
   return {
     name,
     matchers: matchers.map(String),
+    ...(search === '' ? {} : { search }),
     ...(receiver === undefined ? {} : { receiver: receiver.source }),
     ...(states === undefined ? {} : { states: states.filter((state) => state !== '') }),
     ...(groupBy === undefined ? {} : { groupBy }),

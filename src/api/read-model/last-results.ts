@@ -42,6 +42,8 @@ export interface IntegrationRecord {
   readonly lastSentByOther?: { readonly at: Instant; readonly groupKey: string }
   /** The last test that has succeeded. */
   readonly lastTested?: { readonly at: Instant }
+  /** The last test, if it has failed. */
+  readonly failedTest?: { readonly at: Instant; readonly error: string }
   /** The last reload that has given it another destination after a failure. */
   readonly lastChanged?: { readonly at: Instant }
   /** Removed by a successful test, and by a change of the destination. */
@@ -111,10 +113,10 @@ export class LastResults implements Disposable {
         if (error !== undefined && retry === true && !isRemainder)
           this.#failed('retrying', { ...attempt, error }, undefined)
       }),
-      // A test that fails changes nothing: its labels or the list of allowed addresses may be the cause.
+      // A test that fails makes no integration a failing one: its labels or the allowed addresses may be the cause.
       bus.on('receiver tested', ({ integration, error }) => {
-        if (error === undefined)
-          this.#endFailure(integration, { ...this.recordOf(integration), lastTested: { at: clock.now() } })
+        if (error !== undefined) this.#record(integration, { failedTest: { at: clock.now(), error } })
+        else this.#endFailure(integration, { ...this.recordOf(integration), lastTested: { at: clock.now() } })
       }),
     ]
   }
@@ -203,7 +205,7 @@ export class LastResults implements Disposable {
     if (repairedAt <= now - took || repairedAt > now) this.#repairedAt.delete(key)
   }
 
-  #endFailure(integration: IntegrationRef, { lastFailed: _, ...rest }: IntegrationRecord): void {
+  #endFailure(integration: IntegrationRef, { lastFailed, failedTest, ...rest }: IntegrationRecord): void {
     this.#records.set(keyOf('', integration), rest)
     this.#repairedAt.set(keyOf('', integration), this.#clock.now())
   }

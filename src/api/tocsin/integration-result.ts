@@ -50,6 +50,7 @@ function wireRecord({
   lastSent,
   lastSentByOther,
   lastTested,
+  failedTest,
   lastChanged,
   lastFailed,
   isUnused,
@@ -59,6 +60,7 @@ function wireRecord({
     ...(lastSent === undefined ? {} : { lastSent: { ...lastSent, at: isoTime(lastSent.at) } }),
     ...(lastSentByOther && { lastSentByOther: { ...lastSentByOther, at: isoTime(lastSentByOther.at) } }),
     ...(lastTested && { lastTested: { at: isoTime(lastTested.at) } }),
+    ...(failedTest && { failedTest: { ...failedTest, at: isoTime(failedTest.at) } }),
     ...(lastChanged && { lastChanged: { at: isoTime(lastChanged.at) } }),
     ...(lastFailed === undefined ? {} : { lastFailed: { ...lastFailed, at: isoTime(lastFailed.at) } }),
   }

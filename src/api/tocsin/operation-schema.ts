@@ -29,6 +29,7 @@ export type WireStorageState = w.Json<typeof WireStorageState>
 export const WireOperation = w.component('Operation', 'The response of GET /api/tocsin/v1/operation: the state of the configuration, the cluster and the storage.', {
   now: w.about(w.time, "The server's time."),
   startedAt: w.text,
+  awaitsAlertsUntil: w.optional(w.time, 'Present for two minutes after a start without stored alerts: until when clients may not have sent their alerts yet.'),
   clockDifference: w.optional(
     w.number,
     "The minimum difference between the clocks of this server and of a client, in seconds. Present if, in the last ten minutes, a client has posted alerts that it regards as firing, but that had already ended according to this server's clock.",
@@ -58,6 +59,7 @@ export const WireOperation = w.component('Operation', 'The response of GET /api/
   cluster: w.optional(
     w.object({
       problem: w.optional(w.text, 'Why notifications may be sent more than once. Absent while all replicas reach each other.'),
+      stopped: w.optional(w.list(w.text), 'The addresses of `--cluster.peer` whose replicas were stopped more than a minute ago. Absent if there are none.'),
       engine: w.optional(
         w.object({ problem: w.optional(w.text) }),
         'Present if the replicas reach each other through an engine. Its problem is absent while the engine can be used.',

@@ -1,6 +1,7 @@
 // GET /api/tocsin/v1/operation: the state of the configuration, the cluster and the storage. /api/v2/status does not
 // include this state.
 
+import { maxResendWait } from '../../model/longest-waits.ts'
 import { type Duration, minute, second } from '../../model/time/instant.ts'
 import type { ApiDeps, ClusterView } from '../api-deps.ts'
 import type { Caller } from '../identity/caller.ts'
@@ -22,13 +23,16 @@ export function operationOf(deps: Pick<ApiDeps, 'clock' | 'cluster' | 'operation
     areResourcesMissing,
     defaultExternalURL,
     missingClusterFlag,
+    hasStartedEmpty,
   } = deps.operation()
   const now = deps.clock.now()
   const cluster = deps.cluster()
+  const resentBy = deps.startedAt + maxResendWait
   const hasWrongClock = clockDifference !== undefined && clockDifference.at > now - 10 * minute
   return {
     now: isoTime(now),
     startedAt: isoTime(deps.startedAt),
+    ...(hasStartedEmpty && now < resentBy && { awaitsAlertsUntil: isoTime(resentBy) }),
     ...(hasWrongClock && { clockDifference: Math.round(clockDifference.behind / second) }),
     ...(defaultExternalURL !== undefined && { defaultExternalURL }),
     ...(missingClusterFlag !== undefined && { missingClusterFlag }),
@@ -55,6 +59,7 @@ const minClockOffset: Duration = 2 * second
 function wireCluster({
   name,
   problem,
+  stopped = [],
   engine,
   bypassesLogins,
   clockOffset,
@@ -62,6 +67,7 @@ function wireCluster({
 }: ClusterView): NonNullable<WireOperation['cluster']> {
   return {
     ...(problem !== undefined && { problem }),
+    ...(stopped.length > 0 && { stopped }),
     ...(engine && { engine: { ...(engine.problem !== undefined && { problem: engine.problem }) } }),
     ...(bypassesLogins === true && { bypassesLogins }),
     ...(Math.abs(clockOffset) >= minClockOffset && { clockOffset: Math.round(clockOffset / second) }),

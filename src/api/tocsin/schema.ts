@@ -130,6 +130,7 @@ export const WireReceiverRecord = w.component(
         lastSent: w.optional(w.object({ at: w.time, groupKey: w.text })),
         lastSentByOther: w.optional(w.object({ at: w.time, groupKey: w.text }), 'The last success of another replica. `lastSent` and `lastFailed` are only about this one.'),
         lastTested: w.optional(w.object({ at: w.time }), 'The last test that has succeeded.'),
+        failedTest: w.optional(w.object({ at: w.time, error: w.text }), 'The last test, if it has failed, and the destination has not changed since.'),
         lastChanged: w.optional(w.object({ at: w.time }), 'The last reload that has changed its destination after a failure of the receiver.'),
         lastFailed: w.optional(
           w.object({

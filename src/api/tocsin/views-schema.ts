@@ -18,6 +18,7 @@ export type WireLabelStyle = w.Json<typeof WireLabelStyle>
 export const WireView = w.component('View', 'A named selection of alerts. An absent property has the default of the Alerts page.', {
   name: w.text,
   matchers: w.about(w.list(w.text), 'Matchers such as `team="db"`. The view shows alerts that match all of them.'),
+  search: w.optional(w.text, 'Words that the alerts have in their labels or texts.'),
   receiver: w.optional(w.text, 'A regular expression for the whole name of a receiver.'),
   states: w.optional(w.list(WireViewState)),
   groupBy: w.optional(w.list(w.text), 'The labels to group by. An empty list makes one group of all alerts. Absent for the groups of the routes.'),

@@ -18,6 +18,15 @@ const notFound = errorResponse(404, 'there is no dead letter with this id: it ma
 
 export function deadLetterRoutes(store: DeadLetterStore, scheduler: FairScheduler): readonly TocsinRoute[] {
   const unknown = refusal('There is no such dead letter')
+  const listed = (letter: DeadLetter): WireDeadLetter => {
+    const obstacle = store.obstacleOf(letter)
+    const since = store.resendingSince(letter)
+    return {
+      ...wireDeadLetter(letter),
+      ...(obstacle && { obstacle }),
+      ...(since && { resendingSince: isoTime(since) }),
+    }
+  }
   return [
     defineRoute({
       method: 'GET',
@@ -25,7 +34,7 @@ export function deadLetterRoutes(store: DeadLetterStore, scheduler: FairSchedule
       permission: 'read',
       summary: 'List the notifications that were not delivered',
       responses: { 200: { description: 'Newest first', schema: w.list(WireDeadLetter) } },
-      handle: () => listResponse(store.list(), wireDeadLetter, scheduler.startJob()),
+      handle: () => listResponse(store.list(), listed, scheduler.startJob()),
     }),
     defineRoute({
       method: 'DELETE',

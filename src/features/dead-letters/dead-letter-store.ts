@@ -3,6 +3,7 @@
 // resolve.
 
 import { listedIn } from '../../alerting/delivery/digests/held-alert.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { isFromOutbox } from '../../model/delivery-path.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import { maxResendWait } from '../../model/longest-waits.ts'
@@ -27,9 +28,10 @@ import {
 } from './dead-letter.ts'
 import { DeferredMails } from './deferred-mails.ts'
 import { DelayedAlerts, type DelayedAlertsOptions } from './delayed-alerts.ts'
+import type { WireDeadLetter } from './schema.ts'
 
 type DeadLetterStoreOptions = Omit<DelayedAlertsOptions, 'keep'> &
-  Pick<Services, 'scheduler' | 'notificationLog' | 'storage'>
+  Pick<Services, 'scheduler' | 'notificationLog' | 'storage' | 'alerts'>
 
 /** The dead letters of all instances of the cluster. Has no timer while there are none, and no alert is delayed. */
 export class DeadLetterStore implements Disposable {
@@ -38,6 +40,8 @@ export class DeadLetterStore implements Disposable {
   readonly #delayed: DelayedAlerts
   readonly #deferred: DeferredMails
   readonly #shareNextCheck = shareNextRun(() => this.#check())
+  /** When the resends began that this instance has under way, by the ids of their letters. */
+  readonly #resends = new Map<string, Instant>()
   #timer: Timer | undefined
   #isRunning = false
   #startedAt: Instant = 0
@@ -102,9 +106,40 @@ export class DeadLetterStore implements Disposable {
    */
   async resend(letter: DeadLetter, author: string | undefined): Promise<string | undefined> {
     if (letter.notification.alerts.length === 0) return 'its alerts were too large to be kept: discard it'
-    const onAttempt = (): void => this.#report(letter, { action: 'resent', author })
+    const { bus, clock, deliveries } = this.#options
+    let isAttempted = false
+    const onAttempt = (): void => {
+      isAttempted = true
+      this.#resends.set(letter.id, clock.now())
+      this.#report(letter, { action: 'resent', author })
+      bus.emit({ type: 'dead letters changed' })
+    }
     const unsent = (): readonly string[] => (this.#isSentSince(letter) ? this.#restOf(letter) : letter)?.owed ?? []
-    return this.#options.deliveries.redeliver({ ...letter, unsent, onAttempt })
+    return deliveries.redeliver({ ...letter, unsent, onAttempt }).finally(() => {
+      if (isAttempted && this.#resends.delete(letter.id)) bus.emit({ type: 'dead letters changed' })
+    })
+  }
+
+  /** When the attempt to send a dead letter again began, if it has no answer yet. */
+  resendingSince({ id }: DeadLetter): Instant | undefined {
+    return this.#resends.get(id)
+  }
+
+  /** Returns the reason if a resend is sure to send nothing. */
+  obstacleOf({ notification, integration }: DeadLetter): WireDeadLetter['obstacle'] {
+    const { alerts, clock, deliveries } = this.#options
+    if (notification.alerts.length === 0) return 'too large'
+    const { kind } = notification.path
+    if (kind === 'notice' || deliveries.loops.sendsResolved(integration) !== false) return undefined
+    const fires = ({ labels }: Alert): boolean => {
+      const alert = alerts.get(labels.fingerprint)
+      return alert !== undefined && !isResolvedAt(alert, clock.now())
+    }
+    if (kind !== 'group') return listedIn(notification).some(fires) ? undefined : 'resolved'
+    // The resend would also have the alerts that have joined the group since.
+    const hasFiring =
+      notification.alerts.some(fires) || Iterator.from(deliveries.currentState.groupOf(notification)).some(fires)
+    return hasFiring ? undefined : 'resolved'
   }
 
   #refused({ refused, integration, lastError: error }: EventOf<'notification failed'>): void {

@@ -11,7 +11,7 @@ import { WireExplainedDeadLetters } from './schema.ts'
 interface Needs
   extends Pick<
     Services,
-    'clock' | 'bus' | 'logger' | 'scheduler' | 'storage' | 'records' | 'notificationLog' | 'coordinator'
+    'clock' | 'bus' | 'logger' | 'scheduler' | 'storage' | 'records' | 'alerts' | 'notificationLog' | 'coordinator'
   > {
   readonly options: { readonly retention: Duration }
 }

@@ -14,6 +14,11 @@ export const WireDeadLetter = w.component('DeadLetter', 'The last notification o
   alerts: w.about(w.list(w.object({ labels: w.map(w.text), status: v.picklist(['firing', 'resolved']) })), 'The first five alerts, with the status that they had.'),
   alertCount: w.number,
   truncatedAlerts: w.about(w.number, 'How many of these alerts were not kept, because the notification was too large.'),
+  obstacle: w.optional(
+    v.picklist(['resolved', 'too large']),
+    'Present in the list if it cannot be sent again: its alerts have resolved and the integration has no `send_resolved`, or none of them was kept.',
+  ),
+  resendingSince: w.optional(w.time, 'Present in the list while this replica waits for the answer to a resend.'),
 })
 export type WireDeadLetter = w.Json<typeof WireDeadLetter>
 

@@ -48,6 +48,8 @@ export const WireDelivery = w.component(
     receiver: w.about(w.text, "The route's receiver, or the member of its rota who is on call."),
     suppressions: w.about(w.list(WireSuppression), 'No one is notified unless this is empty.'),
     standIns: w.about(w.list(w.text), 'The fallback that stands in for `receiver` now, followed by the one that stands in for that fallback, and so on.'),
+    heldUntil: w.optional(w.time, 'Present if the rate limit of `receiver` keeps the alert from all its integrations: when the first digest is due.'),
+    stepReceivers: w.optional(w.list(w.text), "For each of the route's escalation steps: its receiver, or the member of its rota who gets the alert."),
   },
 )
 export type WireDelivery = w.Json<typeof WireDelivery>

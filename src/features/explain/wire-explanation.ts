@@ -5,7 +5,6 @@ import type {
   ExplainedGroup,
   ExplainedSuppression,
   ExplainedTarget,
-  RouteDelivery,
 } from '../../alerting/explain/explain-alert.ts'
 import type { RouteTrace } from '../../alerting/routing/trace-routes.ts'
 import type { ApiDeps } from '../../api/api-deps.ts'
@@ -44,7 +43,7 @@ export function wireGroup(context: ExplanationContext, group: ExplainedGroup): O
     ...(nextFlush !== undefined && { nextFlush: isoTime(nextFlush) }),
     ...(hasEnded && { hasEnded }),
     suppressions: suppressions.map((suppression) => wireSuppression(context, suppression)),
-    delivery: wireDelivery(context, group.delivery),
+    delivery: wireDelivery(context, group),
     integrations: own?.targets.map((target) => wireIntegration(context, group, target)) ?? [],
     ...(fallbacks.length > 0 && { fallbacks: fallbacks.map((fallback) => wireFallback(context, fallback)) }),
   }
@@ -52,13 +51,16 @@ export function wireGroup(context: ExplanationContext, group: ExplainedGroup): O
 
 function wireDelivery(
   context: ExplanationContext,
-  { decidedAt, receiver, suppressions, standIns }: RouteDelivery,
+  { delivery: { decidedAt, receiver, suppressions, standIns }, destinations, stepReceivers }: ExplainedGroup,
 ): WireDelivery {
+  const heldUntil = Math.min(...(destinations[0]?.targets ?? []).map(({ heldUntil = 0 }) => heldUntil))
   return {
     ...(decidedAt !== undefined && { decidedAt: isoTime(decidedAt) }),
     receiver,
     suppressions: suppressions.map((suppression) => wireSuppression(context, suppression)),
     standIns,
+    ...(heldUntil > 0 && Number.isFinite(heldUntil) && { heldUntil: isoTime(heldUntil) }),
+    ...(stepReceivers.length > 0 && { stepReceivers }),
   }
 }
 

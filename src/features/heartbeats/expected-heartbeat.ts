@@ -78,6 +78,7 @@ export class ExpectedHeartbeat {
       expectEvery,
       lastReceived: isReceipt ? at : undefined,
       isMissing: this.#firingAlert() !== undefined,
+      labels: this.labels,
     }
   }
 

@@ -12,10 +12,19 @@ import { WireHeartbeats } from './schema.ts'
 
 type Needs = Pick<
   Services,
-  'clock' | 'bus' | 'logger' | 'network' | 'externalURL' | 'records' | 'alerts' | 'coordinator' | 'membership'
+  | 'clock'
+  | 'bus'
+  | 'logger'
+  | 'network'
+  | 'externalURL'
+  | 'records'
+  | 'alerts'
+  | 'silences'
+  | 'coordinator'
+  | 'membership'
 >
 
-export function heartbeatsFeature({ logger, coordinator, membership, ...needs }: Needs): Contribution {
+export function heartbeatsFeature({ logger, silences, coordinator, membership, ...needs }: Needs): Contribution {
   const heartbeats = new Heartbeats({
     ...needs,
     config: () => coordinator.config,
@@ -36,6 +45,7 @@ export function heartbeatsFeature({ logger, coordinator, membership, ...needs }:
         value: Number(isMissing),
       })),
   })
+  const isSilenced = (labels: LabelSet): boolean => silences.silencedBy(labels, needs.clock.now()).length > 0
   let loggedProblem: string | undefined
   return {
     metrics: [outbound, missing],
@@ -52,15 +62,19 @@ export function heartbeatsFeature({ logger, coordinator, membership, ...needs }:
         else logger.warn('The outbound heartbeat was not sent', { result, err: problem })
       },
     },
-    operation: { fields: WireHeartbeats.entries, read: () => wireHeartbeats(heartbeats.states) },
+    operation: { fields: WireHeartbeats.entries, read: () => wireHeartbeats(heartbeats.states, isSilenced) },
     explanation: { explain: (labels) => ({ sentences: heartbeatSummary(labels, heartbeats.states) }) },
     dispose: () => heartbeats[Symbol.dispose](),
   }
 }
 
-function wireHeartbeats({ expected, outbound }: HeartbeatStates): WireHeartbeats {
-  const heartbeats = expected.map(({ matchers, lastReceived, ...state }) => ({
+function wireHeartbeats(
+  { expected, outbound }: HeartbeatStates,
+  isSilenced: (labels: LabelSet) => boolean,
+): WireHeartbeats {
+  const heartbeats = expected.map(({ matchers, lastReceived, labels, ...state }) => ({
     ...state,
+    ...(state.isMissing && isSilenced(labels) && { isSilenced: true }),
     matchers: matchers.map(String),
     ...(lastReceived !== undefined && { lastReceived: isoTime(lastReceived) }),
   }))

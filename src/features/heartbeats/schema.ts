@@ -11,6 +11,7 @@ export const WireHeartbeats = w.object({
         expectEvery: w.about(w.number, 'In milliseconds.'),
         lastReceived: w.optional(w.text),
         isMissing: w.boolean,
+        isSilenced: w.optional(w.boolean, 'Present if it is missing, and its alert is silenced.'),
       }),
     ),
     'The heartbeats that the server expects. Absent if there are none.',

@@ -1,6 +1,7 @@
 // Guesses what was meant by a matcher that matches no known alert. The functions are pure.
 
 import { nearestName } from '../nearest-name.ts'
+import { withoutForeignOperators } from './foreign-operators.ts'
 import { hasPatterns, hostListMatcher, hostsFor, readHostList, splitValues } from './host-list.ts'
 import { Matcher } from './matcher.ts'
 import { matcherForValues, tryMatcher } from './matcher-sets.ts'
@@ -50,6 +51,9 @@ function correctWhole(matcher: Matcher, known: KnownLabels, mayReplace: MayRepla
   const matching = (guess: Matcher | undefined) => (values.some((each) => guess?.matches(each)) ? guess : undefined)
   const renamed = matching(tryMatcher(type, name, value))
   if (renamed !== undefined || type.startsWith('!')) return renamed
+  // The nearest value to `!critical` is the one that was to be left out.
+  if (/^[!~]/.test(value)) return withoutForeignOperators(`${name}${type}${value}`)?.[0]
+  if (value.includes('!')) return undefined
   // A host with an optional port, or a subnet, is complete. It only has no alerts yet.
   if (type === '=~' && (/\)\?$|\\\.\.\*/.test(value) || hasPatterns(readHostList(matcher) ?? []))) return undefined
   const pattern = (source: string) => matching(tryMatcher('=~', name, source))
@@ -97,7 +101,7 @@ function goesOn(long: string, short: string): boolean {
 
 /**
  * Values that differ only in their numbers, such as `db-1` and `db-3`, are siblings, and not misspellings of each
- * other.
+ * other. Nor is `nonprod` a misspelling of `prod`.
  */
 function nearValues(typed: string, values: readonly string[]): readonly string[] {
   const longer = values.filter((value) => goesOn(value, typed))
@@ -105,7 +109,8 @@ function nearValues(typed: string, values: readonly string[]): readonly string[]
   const shapeOf = (text: string): string => text.replace(/\d+/g, '0')
   const shape = shapeOf(typed)
   if (values.some((value) => shapeOf(value) === shape)) return []
-  const others = values.filter((value) => !goesOn(shapeOf(value), shape))
+  const opposite = /^(?:[-^]|(?:no[nt]?|un)[ _-]?)(.+)/i.exec(typed)?.[1]
+  const others = values.filter((value) => !goesOn(shapeOf(value), shape) && value !== opposite)
   const found = nearest(typed, others) ?? values.find((value) => goesOn(typed, value) && typed[value.length] === ':')
   return found === undefined ? [] : [found]
 }

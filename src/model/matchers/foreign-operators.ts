@@ -4,21 +4,15 @@ import type { Matcher, MatchType } from './matcher.ts'
 import { matcherForValues } from './matcher-sets.ts'
 import { readTypedMatchers } from './typed-matchers.ts'
 
-const meanings: Readonly<Record<string, MatchType>> = {
-  '==': '=',
-  '===': '=',
-  '!==': '!=',
-  '=!': '!=',
-  '<>': '!=',
-  '~=': '=~',
-  '==~': '=~',
-  '!=~': '!~',
-  '=!~': '!~',
-  '~!': '!~',
-}
-
 /** Captures the signs after a label name. The first alternative skips quoted text. */
-const operator = /"(?:[^"\\]|\\.)*"|(?<=(?:^|[\s{,&|])\w+ ?)([=!~<>]+)/g
+const operator = /"(?:[^"\\]|\\.)*"|(?<=(?:^|[\s{,&|])[\p{L}\p{N}_.:/-]+ ?)([=!~](?: ?[=!~])*|<>)/gu
+
+/** Any `!` negates, and any `~` makes a pattern, wherever they stand. So `=~!` means `!~`. */
+function operatorFor(signs: string): MatchType {
+  const isNegative = /!|<>/.test(signs)
+  if (signs.includes('~')) return isNegative ? '!~' : '=~'
+  return isNegative ? '!=' : '='
+}
 
 /** Captures an "or" outside quotes. */
 const disjunction = /"(?:[^"\\]|\\.)*"|(\|\||\sor\s)/gi
@@ -28,7 +22,7 @@ const disjunction = /"(?:[^"\\]|\\.)*"|(\|\||\sor\s)/gi
  * `team=db || team=web` or `team=db or web`. Returns undefined if the text has no such operator.
  */
 export function withoutForeignOperators(source: string): readonly Matcher[] | undefined {
-  const text = source.replace(operator, (found, signs = '') => meanings[signs] ?? found)
+  const text = source.replace(operator, (found, signs) => (signs ? operatorFor(signs) : found))
   const [first = '', ...others] = text.replace(disjunction, (found, or) => (or ? '\0' : found)).split('\0')
   try {
     const matchers = readTypedMatchers(first)

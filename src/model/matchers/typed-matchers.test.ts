@@ -36,7 +36,7 @@ test.each([
   ['Disk is full instance=db-1', 'alertname="Disk is full" instance="db-1"'],
   ['up{job="node"}', 'job="node"'],
   ['up{job="node"} == 0', 'job="node"'],
-  ['{__name__="up", job="node"}', 'job="node"'],
+  ['device=<none>', 'device="<none>"'],
   ['DiskFull{job="node"}', 'alertname="DiskFull" job="node"'],
   ['ALERTS{alertname="Down", alertstate="firing"}  1', 'alertname="Down"'],
   ['labels={instance=db-1:9100, job=node}', 'instance="db-1:9100" job="node"'],
@@ -54,6 +54,7 @@ test.each([
   ['job=node team=~(', /regexp/],
   ['job="node" db', /expected a matcher/],
   ['=db', /expected a matcher/],
+  ['team=!db', /=! is no operator/],
   [`a=${' '.repeat(30_000)}b`, /more than/],
 ])('is refused: $0', (text, message) => {
   expect(() => read(text)).toThrow(message)

@@ -8,19 +8,27 @@ import { Matcher, type MatchType } from './matcher.ts'
 import { MatcherSyntaxError } from './matcher-error.ts'
 import { matcherForValues } from './matcher-sets.ts'
 
-/** A longer text is refused, because finding the ends of values without quotes takes more than linear time. */
+/**
+ * Finding the ends of values without quotes takes more than linear time, so only quoted ones may make a text longer.
+ */
 const maxLength = 20_000
 
 const quoted = /"(?:[^"\\]|\\.)*"|'[^']*'(?![\p{L}\p{N}])|[“„][^“”]*[”“]|‘[^’]*’|`[^`]*`/u.source
 const name = String.raw`"(?:[^"\\]|\\.)*"|[\p{L}_][\p{L}\p{N}_.:/-]*`
 const operator = '=~|!~|!=|==?'
 
-const beforeMatcher = String.raw`(?=(?:${name})[ \t]*(?:${operator}))`
+/** Alertmanager allows nearly any name without quotes, such as `5xx`. It counts where it is printed, before a quote. */
+const printedName = String.raw`[^\s{}!=~,\\"'\x60]+(?=(?:${operator})")`
+
+/** Also before one with a wrong operator, such as `~=`, which must not become a part of the value before it. */
+const beforeMatcher = String.raw`(?=(?:${printedName}|${name})[ \t]*(?:=|[!~][=!~]))`
 /** Only the `and` before a matcher separates. That of `team=search and rescue` belongs to the value. */
 const conjunction = String.raw`(?:and\s|&&)\s*${beforeMatcher}`
 
 const separators = new RegExp(String.raw`(?:[\s,;，·•]|[-*](?=\s)|${conjunction})*`, 'iuy')
-const head = new RegExp(String.raw`(${name})[ \t]*(${operator})[ \t]*`, 'uy')
+/** Takes all signs after the name, so that `severity=!critical` is not read as the value `!critical`. */
+const head = new RegExp(String.raw`(${printedName}|${name})[ \t]*([=!~](?:[ \t]*[=!~])*|<>)[ \t]*`, 'uy')
+const word = new RegExp(String.raw`(?:${quoted}|[^\s,=!~{}"]+)(?=[\s,]|$)`, 'uy')
 const leadingConjunction = new RegExp(`^${conjunction}`, 'iu')
 const quotedValue = new RegExp(quoted, 'uy')
 const furtherValue = new RegExp(` (?:or|或) (${quoted})`, 'uy')
@@ -30,21 +38,31 @@ const endOfValue = new RegExp(
   'giu',
 )
 
+/** How to read words that may belong to no matcher, such as `critical` in `namespace=payments critical`. */
+export interface WordRules {
+  /** Whether a value without quotes goes on after its first word. */
+  isWhole(whole: Pick<Matcher, 'type' | 'name' | 'value'>, firstWord: string): boolean
+  /** Returns the matchers that stand for some adjacent words, or undefined to refuse them. */
+  read(words: string): readonly Matcher[] | undefined
+}
+
 /**
  * Reads a text such as `job=node, team=db`, `job=node and team=db`, `DiskFull instance="db-1"`, `up{job="node"}`, or a
- * list with a label on each line. Quotes of any kind keep a value whole. Words without an operator at the beginning
- * are the name of an alert.
+ * list with a label on each line. Quotes of any kind keep a value whole.
+ * @param rules without them, words at the beginning are the name of an alert, and later ones belong to a value
  * @throws MatcherSyntaxError
  */
-export function readTypedMatchers(typed: string): readonly Matcher[] {
-  if (typed.length > maxLength) throw new MatcherSyntaxError(`the text has more than ${maxLength} characters`)
+export function readTypedMatchers(typed: string, rules?: WordRules): readonly Matcher[] {
+  checkLength(typed.replace(/(?<=[=~])"(?:[^"\\\n]|\\.)*"/g, ''))
   const text = withoutBackticks(typed.trim()).replaceAll('\r\n', '\n')
   const labels = fromJson(text) ?? fromLines(text) ?? fromGoMap(text)
   if (labels !== undefined) return labels.map(([label, value]) => new Matcher('=', label, value))
   // Prometheus prints the value of a series after it, and Grafana `labels=` before its labels.
-  const [, before = '', inBraces] = /^([\w:]*|labels=)\s*\{(.*)\}(?:\s+[=<>!]*\s*[\d.e+-]+)?$/s.exec(text) ?? []
-  if (inBraces === undefined) return withAlertName(text)
-  const matchers = readList(inBraces, text.indexOf('{') + 1)
+  const selector = /^([\w:]*|labels=)\s*\{(.*)\}(?:\s+(?:[=<>!]+\s*)?[\d.e+-]+)?$/s
+  // Some chats leave the last brace out of a link.
+  const [, before = '', inBraces] = selector.exec(/^\{.*"$/s.test(text) ? `${text}}` : text) ?? []
+  if (inBraces === undefined) return rules ? readList(text, 0, rules) : withAlertName(text)
+  const matchers = readList(inBraces, text.indexOf('{') + 1, rules)
   if (before.startsWith('ALERTS')) return matchers.filter((each) => each.name !== 'alertstate')
   // The names of metrics are in lower case, and those of alerts are not.
   return /^[A-Z]/.test(before) ? [new Matcher('=', 'alertname', before), ...matchers] : matchers
@@ -111,7 +129,7 @@ function withAlertName(text: string): readonly Matcher[] {
 }
 
 /** @param offset where the text begins in what was typed, for the position of an error */
-function readList(text: string, offset: number): readonly Matcher[] {
+function readList(text: string, offset: number, rules?: WordRules): readonly Matcher[] {
   const matchers: Matcher[] = []
   let position = 0
   const take = (pattern: RegExp): RegExpExecArray | null => {
@@ -122,14 +140,38 @@ function readList(text: string, offset: number): readonly Matcher[] {
   const fail = (message: string, at = position): never => {
     throw new MatcherSyntaxError(message, offset + at)
   }
+  const takeWords = (): string => {
+    const words: string[] = []
+    while (rules && !matchAt(head, text, position)) {
+      const [found] = take(word) ?? []
+      if (found === undefined) break
+      // Without these words, the filter would mean something else.
+      if (/^(?:or|not|\|\|)$/i.test(found)) fail(`matchers have no "${found}"`, position - found.length)
+      words.push(found)
+      take(separators)
+    }
+    return words.join(' ')
+  }
   for (take(separators); position < text.length; take(separators)) {
-    const [, written = '', sign] = take(head) ?? fail('expected a matcher such as instance=db-1')
+    const from = position
+    const words = takeWords()
+    if (words !== '') {
+      matchers.push(...(rules?.read(words) ?? fail(`${expected}. A value with spaces needs quotes`, from)))
+      continue
+    }
+    const [, written = '', signs = ''] = take(head) ?? fail(expected)
     const label = unquoted(written) ?? written
-    const type = (sign === '==' ? '=' : sign) as MatchType
+    if (!/^(?:=~|!~|!=|==?)$/.test(signs)) fail(`${signs} is no operator: use =, !=, =~ or !~`, from + written.length)
+    const type = (signs === '==' ? '=' : signs) as MatchType
     const start = position
     const inQuotes = take(quotedValue)?.[0]
-    if (inQuotes === undefined) position = endAfter(text, position)
-    if (inQuotes === undefined && /^["“]/.test(text.slice(start))) fail('the closing quote is missing', start)
+    if (inQuotes === undefined) {
+      if (/^["“]/.test(text.slice(start))) fail('the closing quote is missing', start)
+      const value = text.slice(start, endAfter(text, start))
+      const [first = ''] = value.split(/[,;]?\s/)
+      const isWhole = first === value || rules?.isWhole({ type, name: label, value }, first) !== false
+      position += (isWhole ? value : first).length
+    }
     const values = new Set([unquoted(inQuotes ?? '') ?? text.slice(start, position)])
     for (let more = type === '=' && take(furtherValue); more; more = take(furtherValue))
       values.add(unquoted(more[1] ?? '') ?? '')
@@ -141,7 +183,13 @@ function readList(text: string, offset: number): readonly Matcher[] {
       fail(errorMessage(error), start)
     }
   }
-  return matchers.filter((each) => each.name !== '__name__')
+  return matchers
+}
+
+const expected = 'expected a matcher such as instance=db-1'
+
+function checkLength({ length }: string): void {
+  if (length > maxLength) throw new MatcherSyntaxError(`the text has more than ${maxLength} characters`)
 }
 
 function matchAt(pattern: RegExp, text: string, position: number): RegExpExecArray | null {
@@ -150,6 +198,7 @@ function matchAt(pattern: RegExp, text: string, position: number): RegExpExecArr
 }
 
 function endAfter(text: string, start: number): number {
+  checkLength(text)
   return matchAt(endOfValue, text, start)?.index ?? text.length
 }
 

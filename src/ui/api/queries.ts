@@ -241,7 +241,9 @@ export function useSharedViews() {
 
 const heartbeatPollInterval: Duration = 10 * second
 
-/** Like `useOperation`, but polls if the server has heartbeats, because the live updates do not report them. */
+/**
+ * Like `useOperation`, but polls if the server has heartbeats, because the live updates do not report their arrival.
+ */
 export function useHeartbeats() {
   const { data } = useOperation()
   const hasHeartbeats = data?.heartbeats !== undefined || data?.outboundHeartbeat !== undefined

@@ -3,10 +3,12 @@
 import { t } from '@lingui/core/macro'
 import { errorMessage } from '../../model/error-message.ts'
 import { byImportance } from '../../model/labels/distinguishing-labels.ts'
+import { withoutForeignOperators } from '../../model/matchers/foreign-operators.ts'
 import { hostListMatcher, readHostList, splitValues } from '../../model/matchers/host-list.ts'
 import { formatMatchers, Matcher } from '../../model/matchers/matcher.ts'
-import { MatcherSyntaxError, parseMatcher, parseMatchers } from '../../model/matchers/matcher-parser.ts'
-import { readTypedMatchers, withoutBackticks } from '../../model/matchers/typed-matchers.ts'
+import { MatcherSyntaxError } from '../../model/matchers/matcher-error.ts'
+import { tryMatcher } from '../../model/matchers/matcher-sets.ts'
+import { readTypedMatchers, type WordRules, withoutBackticks } from '../../model/matchers/typed-matchers.ts'
 import { wildcardMatcher } from '../../model/matchers/wildcards.ts'
 import { hostLabels } from '../silences/host-words.ts'
 import { isCommand } from './is-command.ts'
@@ -20,33 +22,28 @@ export type Chip =
       readonly error: string
       /** The index of the character at which the error is. Undefined when the parser does not report it. */
       readonly position: number | undefined
+      /** What was probably meant by a wrong operator. */
+      readonly meant?: readonly Matcher[]
     }
 
 export function chipOf(matcher: Matcher): Chip {
   return { text: matcher.toString(), matcher }
 }
 
-/**
- * Parses one matcher or several, with or without braces, as Alertmanager does. Text with an error becomes a single
- * chip.
- */
+/** In a link, no one is there to see what a word has become, and a wrong guess could make a wall display look quiet. */
+const withoutWords: WordRules = { isWhole: () => false, read: () => undefined }
+
+/** Parses the matchers of a link or of a saved view. Text with an error becomes a single chip. */
 export function parseChips(text: string): readonly Chip[] {
-  const trimmed = text.trim()
-  if (trimmed === '') return []
-  const inBraces = trimmed.startsWith('{')
-  const single = inBraces ? undefined : tryParse(() => [parseMatcher(trimmed, 'fallback')])
-  if (single?.ok) return single.chips
-  const several = tryParse(() => parseMatchers(trimmed, 'fallback'))
-  if (several.ok) return several.chips
-  if (isCommand(trimmed)) return [refusedCommand(trimmed)]
-  return [{ text: trimmed, error: several.error, position: several.position }]
+  const chips = readChips(text.trim(), (each) => readTypedMatchers(each, withoutWords))
+  return chips[0]?.matcher === undefined && isCommand(text) ? [refusedCommand(text.trim())] : chips
 }
 
 /**
  * Parses what was typed or pasted into a field. Text with an error becomes a single chip.
  * @param vocabulary says what a word alone is: the value of a known label, or else the name of an alert
  */
-export function parseTyped(typed: string, vocabulary: LabelVocabulary): readonly Chip[] {
+export function parseTyped(typed: string, vocabulary: LabelVocabulary, rules?: WordRules): readonly Chip[] {
   const text = withoutBackticks(typed.trim())
   const names = /[=~{]/.test(text) ? [] : vocabulary.names().map((name) => name.text)
   if (names.includes(text)) return [{ text, error: t`Add a value, as in ${text}=…`, position: undefined }]
@@ -68,8 +65,35 @@ export function parseTyped(typed: string, vocabulary: LabelVocabulary): readonly
     return name === undefined ? [] : new Matcher('=', name, word)
   })
   if (known.length === 0 && isCommand(text)) return [refusedCommand(text)]
-  const read = tryParse(() => (known.length > 0 ? known : readTypedMatchers(text)))
-  return read.ok ? read.chips : [{ text, error: read.error, position: read.position }]
+  if (known.length > 0) return known.map(chipOf)
+  // Prometheus prints the name of a series as a label, but does not pass it on to alerts.
+  const isOfAlerts = ({ name }: Matcher): boolean => name !== '__name__' || vocabulary.counts(name).size > 0
+  return readChips(text, (each) => readTypedMatchers(each, rules).filter(isOfAlerts))
+}
+
+/** Like `parseTyped`, for a filter that can search too: `namespace=payments critical` has a matcher and a word. */
+export function parseWithSearch(
+  typed: string,
+  vocabulary: LabelVocabulary,
+): { readonly chips: readonly Chip[]; readonly words: string } {
+  if (isSearch(typed, vocabulary)) return { chips: [], words: typed.trim() }
+  const searched: string[] = []
+  const chips = parseTyped(typed, vocabulary, {
+    isWhole({ type, name, value }, firstWord) {
+      const values = [...vocabulary.counts(name).keys()]
+      const isKnown = (text: string): boolean => {
+        const matcher = tryMatcher(type.endsWith('~') ? '=~' : '=', name, text)
+        return values.some((each) => matcher?.matches(each))
+      }
+      return isKnown(value) || (!isKnown(firstWord) && values.some((each) => each.includes(' ')))
+    },
+    read(words) {
+      if (vocabulary.counts('alertname').has(words)) return [new Matcher('=', 'alertname', words)]
+      searched.push(words)
+      return []
+    },
+  })
+  return { chips, words: chips.every(({ matcher }) => matcher) ? searched.join(' ') : '' }
 }
 
 /**
@@ -112,7 +136,7 @@ export function lacksLabel({ text, matcher }: Chip, vocabulary: LabelVocabulary)
 }
 
 /** Whether typed text is neither matchers, nor labels as programs print them, nor the name of an alert. */
-export function isSearch(typed: string, vocabulary: LabelVocabulary): boolean {
+function isSearch(typed: string, vocabulary: LabelVocabulary): boolean {
   const text = typed.trim()
   const [, label = ''] = /^([\w.]+): /.exec(text) ?? []
   const isLabels = /[={\n]|!~|^\[(?:FIRING|RESOLVED)|^map\[/.test(text) || vocabulary.counts(label).size > 0
@@ -174,16 +198,13 @@ function refusedCommand(text: string): Chip {
   }
 }
 
-type ParseResult =
-  | { readonly ok: true; readonly chips: readonly Chip[] }
-  | { readonly ok: false; readonly error: string; readonly position: number | undefined }
-
-function tryParse(parse: () => readonly Matcher[]): ParseResult {
+function readChips(text: string, read: (text: string) => readonly Matcher[]): readonly Chip[] {
   try {
-    return { ok: true, chips: parse().map(chipOf) }
+    return read(text).map(chipOf)
   } catch (error) {
-    if (error instanceof MatcherSyntaxError) return { ok: false, error: error.message, position: error.position }
     // The error of an invalid regular expression is not a MatcherSyntaxError, and has no position.
-    return { ok: false, error: errorMessage(error), position: undefined }
+    const position = error instanceof MatcherSyntaxError ? error.position : undefined
+    const meant = withoutForeignOperators(text)
+    return [{ text, error: errorMessage(error), position, ...(meant && { meant }) }]
   }
 }

@@ -23,7 +23,7 @@ export function parseViews(text: string): readonly WireView[] {
   return file.views.map((view: unknown, index) => {
     if (!isObject(view) || typeof view.name !== 'string' || view.name === '')
       throw new Error(t`View ${index + 1} in the file has no name.`)
-    const { name, receiver, order, density } = view
+    const { name, search, receiver, order, density } = view
     const columns = stringsOf(view.columns)
     const hidden = stringsOf(view.hidden_labels)
     const states = stringsOf(view.states)
@@ -32,6 +32,7 @@ export function parseViews(text: string): readonly WireView[] {
     return {
       name,
       matchers: stringsOf(view.matchers) ?? [],
+      ...(typeof search === 'string' ? { search } : {}),
       ...(typeof receiver === 'string' ? { receiver } : {}),
       ...(states === undefined ? {} : { states }),
       ...(groupBy === undefined ? {} : { groupBy }),

@@ -7,6 +7,7 @@ import { unsuppressedAlerts } from '../../alerts/unsuppressed-alerts.ts'
 import { useGroups } from '../../api/queries.ts'
 import { useIsCurrent } from '../../api/use-is-current.ts'
 import { useObservable } from '../../observable.ts'
+import { useMissingAlerts } from '../../pages/alerts/use-missing-alerts.ts'
 import { useServices, type ViewAlerts } from '../../services.tsx'
 import { tabIcon } from './tab-icon.ts'
 import { useDesktopNotifications } from './use-desktop-notifications.ts'
@@ -31,7 +32,8 @@ export function TabStatus() {
   const active = alerts?.active
   const unanswered = alerts?.unanswered
   const count = alerts?.count ?? 0
-  const isKnown = useIsCurrent() && !(alerts?.isFaulty && count === 0)
+  const isDoubtful = useMissingAlerts()?.cause === 'sender' || alerts?.isFaulty
+  const isKnown = useIsCurrent() && !(isDoubtful && count === 0)
   const badge = `${count > 0 ? count : ''}${isKnown ? '' : '?'}`
   const title = `${badge === '' ? '' : `(${badge}) `}${name} · Tocsin`
   useEffect(() => {

@@ -1,6 +1,6 @@
 // One line of a card in the list of alerts or of silences. By default, all lines have the same columns.
 
-import type { ReactNode } from 'react'
+import type { MouseEvent, ReactNode } from 'react'
 import classes from './card.module.css'
 
 interface CardLineProps {
@@ -18,17 +18,23 @@ interface CardLineProps {
 }
 
 export function CardLine({ selection, children, text, state, actions, className = '', onClick }: CardLineProps) {
+  const onLineClick = ({ target, currentTarget }: MouseEvent): void => {
+    if (!isBesideControls(target)) return
+    // The next key then acts on this line, as after a click on its name.
+    currentTarget.querySelector<HTMLElement>(`.${classes.opener}`)?.focus({ preventScroll: true })
+    onClick()
+  }
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the line is only a larger target for the pointer
     // biome-ignore lint/a11y/noStaticElementInteractions: as above
-    <div className={`${classes.line} ${className}`} onClick={({ target }) => isBesideControls(target) && onClick()}>
+    <div className={`${classes.line} ${className}`} onClick={onLineClick}>
       {selection ? (
         <label className={classes.checkbox}>
           <input
             type="checkbox"
             checked={selection.isSelected}
             aria-label={selection.label}
-            onChange={(event) => selection.toggle((event.nativeEvent as MouseEvent).shiftKey)}
+            onChange={(event) => selection.toggle((event.nativeEvent as PointerEvent).shiftKey)}
           />
         </label>
       ) : (

@@ -13,6 +13,7 @@ import {
   matchersOf,
   parseTyped,
   parseTypedStrictly,
+  parseWithSearch,
 } from '../../filter/chip.ts'
 import { sortedMatchers } from '../../filter/matchers-for-labels.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
@@ -50,8 +51,11 @@ interface FilterBarProps {
   readonly maxChips?: number
   /** The names of the labels whose chips are folded away last. */
   readonly leading?: readonly string[]
-  /** With it, words alone are searched for, unless they are the name of an alert. */
-  readonly search?: { readonly text: string; readonly onChange: (text: string) => void }
+  /** With it, words are searched for, unless they are the name of an alert. One text can change both parts. */
+  readonly search?: {
+    readonly text: string
+    readonly onChange: (changed: { readonly search: string; readonly chips?: readonly Chip[] }) => void
+  }
   readonly ref?: Ref<FilterBarHandle>
   /** Content at the end of the bar. */
   readonly children?: ReactNode
@@ -84,6 +88,12 @@ export function FilterBar(props: FilterBarProps) {
   const lesser = isUnfolded ? [] : ranked.slice(maxChips)
   const parse = (text: string): readonly Chip[] =>
     isSilence ? parseTypedStrictly(text, vocabulary) : parseTyped(text, vocabulary)
+  /** Reads a text, and lets `place` put its chips among the others. */
+  const enter = (text: string, place: (read: readonly Chip[]) => readonly Chip[]): void => {
+    const { chips: read, words } = search ? parseWithSearch(text, vocabulary) : { chips: parse(text), words: '' }
+    if (words === '') onChange(place(read))
+    else search?.onChange({ search: `${search.text} ${words}`.trim(), chips: place(read) })
+  }
   const leave = (): void => input.current?.focus()
   const folded = chips.filter(({ matcher }) => matcher && lesser.includes(matcher) && counts?.get(matcher) !== 0)
   return (
@@ -94,13 +104,13 @@ export function FilterBar(props: FilterBarProps) {
             <FilterChip
               key={keyOf(chip, chips)}
               chip={chip}
-              parse={parse}
               isQuestion={isSilence && lacksLabel(chip, vocabulary)}
               hasValueButtons={isSilence}
               count={chip.matcher && counts?.get(chip.matcher)}
               onLeave={leave}
+              onEdit={(text) => enter(text, (read) => chips.toSpliced(index, 1, ...read))}
               onReplace={(replacement) => {
-                onChange([...chips.slice(0, index), ...replacement, ...chips.slice(index + 1)])
+                onChange(chips.toSpliced(index, 1, ...replacement))
                 if (replacement.length === 0) leave()
               }}
             />
@@ -111,7 +121,9 @@ export function FilterBar(props: FilterBarProps) {
           {moreText(folded.length)}
         </Button>
       )}
-      {search?.text && <SearchChip {...search} onLeave={leave} />}
+      {search?.text && (
+        <SearchChip text={search.text} onChange={(text) => search.onChange({ search: text })} onLeave={leave} />
+      )}
       <MatcherInput
         inputRef={input}
         parse={parse}
@@ -120,12 +132,11 @@ export function FilterBar(props: FilterBarProps) {
         placeholder={placeholder}
         addsOnBlur={addsOnBlur}
         addsLists={isSilence}
-        onAdd={(added) => onChange(added.reduce(props.isOneAlert ? addChip : addValue, chips))}
-        onSearch={search && ((words) => search.onChange(`${search.text} ${words}`.trim()))}
+        onAdd={(text) => enter(text, (read) => read.reduce(props.isOneAlert ? addChip : addValue, chips))}
         onType={props.onType}
         onTakeBackLast={() => {
           if (search?.text) {
-            search.onChange('')
+            search.onChange({ search: '' })
             return search.text
           }
           onChange(chips.slice(0, -1))

@@ -4,11 +4,13 @@
 import { t } from '@lingui/core/macro'
 import { type KeyboardEvent, useState } from 'react'
 import { hostListMatcher, type ListedHost, readHostList } from '../../../model/matchers/host-list.ts'
+import { matcherText } from '../../../model/matchers/typed-matchers.ts'
 import { type Chip, chipOf } from '../../filter/chip.ts'
 import { formatNumber } from '../../i18n/formats.ts'
 import { alertCountText } from '../../i18n/terms.ts'
 import { whenCompilable } from '../../regexps/re2js-on-demand.ts'
 import { matcherInWords, suggestedHosts } from '../../silences/host-words.ts'
+import { Button } from '../button/button.tsx'
 import { MatcherWords } from '../labels/matcher-words.tsx'
 import { ChipValues } from './chip-values.tsx'
 import classes from './filter-chip.module.css'
@@ -21,14 +23,15 @@ interface FilterChipProps {
   readonly isQuestion: boolean
   /** Whether each value of a list has a button that removes it. */
   readonly hasValueButtons: boolean
-  readonly parse: (text: string) => readonly Chip[]
+  /** Called with the text that the user has made of the chip. */
+  readonly onEdit: (text: string) => void
   /** Called with the chips that replace this chip. An empty list removes it. */
   readonly onReplace: (replacement: readonly Chip[]) => void
   /** Moves the focus on, when a key has ended the editing. */
   readonly onLeave: () => void
 }
 
-export function FilterChip({ chip, count, isQuestion, hasValueButtons, parse, onReplace, onLeave }: FilterChipProps) {
+export function FilterChip({ chip, count, isQuestion, hasValueButtons, onEdit, onReplace, onLeave }: FilterChipProps) {
   const [isEditing, setEditing] = useState(false)
   if (isEditing) {
     return (
@@ -37,7 +40,7 @@ export function FilterChip({ chip, count, isQuestion, hasValueButtons, parse, on
         onLeave={onLeave}
         onDone={(text) => {
           setEditing(false)
-          if (text !== chip.text) whenCompilable(text, (compilable) => onReplace(parse(compilable)))
+          if (text !== chip.text) whenCompilable(text, onEdit)
         }}
       />
     )
@@ -45,6 +48,7 @@ export function FilterChip({ chip, count, isQuestion, hasValueButtons, parse, on
   const { matcher } = chip
   const words = matcher ? matcherInWords(matcher) : chip.text
   const isInvalid = matcher === undefined && !isQuestion
+  const meant = chip.matcher === undefined ? chip.meant : undefined
   const hosts = (hasValueButtons && matcher && (matcher.onlyValues ? readHostList : suggestedHosts)(matcher)) || []
   const remove = (host: ListedHost): void => {
     onReplace([
@@ -88,7 +92,15 @@ export function FilterChip({ chip, count, isQuestion, hasValueButtons, parse, on
       </button>
       {isInvalid && (
         <span className={classes.error} role="alert">
-          {chip.error}
+          {chip.error}{' '}
+          {meant && (
+            <Button
+              onClick={() => {
+                onReplace(meant.map(chipOf))
+                onLeave()
+              }}
+            >{t`Did you mean ${meant.map(matcherText).join(', ')}?`}</Button>
+          )}
         </span>
       )}
     </span>

@@ -3,7 +3,7 @@
 
 import { type ClipboardEvent, type KeyboardEvent, type Ref, useId, useMemo, useState } from 'react'
 import { splitValues } from '../../../model/matchers/host-list.ts'
-import { type Chip, isListOfWords, isSearch } from '../../filter/chip.ts'
+import { type Chip, isListOfWords } from '../../filter/chip.ts'
 import { type Suggestion, suggest } from '../../filter/completion.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { formatNumber } from '../../i18n/formats.ts'
@@ -20,8 +20,7 @@ interface MatcherInputProps {
   readonly addsLists: boolean
   readonly inputRef: Ref<HTMLInputElement>
   readonly onType: ((text: string) => void) | undefined
-  readonly onSearch: ((words: string) => void) | undefined
-  readonly onAdd: (chips: readonly Chip[]) => void
+  readonly onAdd: (text: string) => void
   /** Removes the last chip and returns its text, so the user can edit it. Returns undefined when there is no chip. */
   readonly onTakeBackLast: () => string | undefined
 }
@@ -46,16 +45,11 @@ export function MatcherInput(props: MatcherInputProps) {
     props.onType?.(next)
   }
   const clear = (): void => show('', false)
-  const add = (chips: readonly Chip[]): void => {
-    onAdd(chips)
+  const add = (written: string): void => {
+    onAdd(written)
     clear()
   }
-  const addText = (written: string): void => {
-    if (props.onSearch !== undefined && isSearch(written, vocabulary)) {
-      props.onSearch(written.trim())
-      clear()
-    } else whenCompilable(written, (compilable) => add(parse(compilable)))
-  }
+  const addText = (written: string): void => whenCompilable(written, add)
   const accept = ({ isComplete, text }: Suggestion): void => (isComplete ? addText(text) : edit(text))
 
   /** Adds pasted matchers immediately. Puts any other pasted text into the input, so the user can edit it. */
@@ -66,7 +60,7 @@ export function MatcherInput(props: MatcherInputProps) {
       // The browser would turn the line breaks into spaces, which do not separate values.
       const { selectionStart: from, selectionEnd: to } = event.currentTarget
       const changed = text.slice(0, from ?? 0) + splitValues(pasted).join(', ') + text.slice(to ?? 0)
-      if (text === '') add(parse(pasted))
+      if (text === '') add(pasted)
       else edit(changed)
       return
     }
@@ -76,7 +70,7 @@ export function MatcherInput(props: MatcherInputProps) {
       const chips = parse(compilable)
       // A word alone may be a part of a value, which the suggestions complete.
       if (!/[=~]|: |":|^map\[/.test(compilable) || chips.some(({ matcher }) => matcher === undefined)) edit(compilable)
-      else add(chips)
+      else add(compilable)
     })
   }
 

@@ -5,6 +5,7 @@ import { Outlet, useLocation, useRouter } from '@tanstack/react-router'
 import { Suspense, useDeferredValue, useEffect, useState } from 'react'
 import { useGroups } from '../../api/queries.ts'
 import { lazyPart } from '../../loading/lazy-part.ts'
+import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { useAfterPaint } from '../../use-after-paint.ts'
 import { useShortcuts } from '../shortcuts/use-shortcuts.ts'
@@ -67,6 +68,7 @@ export function Frame() {
       <main id="main" tabIndex={-1} className={classes.main}>
         <Outlet />
       </main>
+      <PageDialog />
       <Suspense>
         {(isPainted || dialog !== undefined) && <Overlays dialog={dialog} onClose={() => setDialog(undefined)} />}
       </Suspense>
@@ -75,6 +77,15 @@ export function Frame() {
       </Suspense>
     </>
   )
+}
+
+/** Renders `Services.dialog` until the user leaves the page. */
+function PageDialog() {
+  const { dialog } = useServices()
+  const path = useLocation({ select: ({ pathname }) => pathname })
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the dialog belongs to the page with this path
+  useEffect(() => () => dialog.set(undefined), [dialog, path])
+  return <Suspense>{useObservable(dialog)}</Suspense>
 }
 
 function focusMain(): void {

@@ -14,9 +14,9 @@ import { TextField } from '../../components/field/text-field.tsx'
 import { useIdentity, useMaySilence } from '../../identity/use-identity.ts'
 import { useServices } from '../../services.tsx'
 import { endAfter, useDurationChoices } from '../alerts/acknowledge/durations.ts'
+import { EscalateButton } from '../alerts/acknowledge/escalate-button.tsx'
 import { GroupChoice, useExtent } from '../alerts/acknowledge/group-choice.tsx'
 import { useAcknowledgementChanges } from '../alerts/acknowledge/use-acknowledgements.ts'
-import { EscalateButton } from '../alerts/acknowledge/use-escalate.tsx'
 import classes from './acknowledge-page.module.css'
 
 export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: WireLinkedGroup) {

@@ -23,14 +23,13 @@ import classes from './acknowledge-page.module.css'
 /** Each alert with its description, its runbook and a link that silences it. */
 export function FiringAlerts({ alerts, firing, outOfBounds }: WireLinkedGroup) {
   const comparison = compareAlerts(alerts)
-  const { acknowledge, dialog } = useAcknowledge()
+  const acknowledge = useAcknowledge()
   const known = useAcknowledgements()
   const { remove } = useAcknowledgementChanges()
   const withinRole = useMaySilence() ? alerts.slice(0, firing - outOfBounds) : []
   const byAcknowledgement = Map.groupBy(withinRole, acknowledgementKey)
   return (
     <>
-      {dialog}
       <Shared comparison={comparison} />
       {alerts.length > 1 && (
         <NewSilenceLink search={silenceSearch(alerts)}>{t`Silence ${alerts.length}`}</NewSilenceLink>

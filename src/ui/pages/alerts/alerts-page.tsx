@@ -42,7 +42,7 @@ import { useSelection } from './view-model/use-selection.ts'
 import { useStableOrder } from './view-model/use-stable-order.ts'
 import { isOtherWindow, maxWindow, windowParameters } from './view-model/window-parameters.ts'
 import { FilterNotice } from './views/filter-notice.tsx'
-import { useCurrentView, useFilterFaults } from './views/use-views.ts'
+import { useCurrentView, useFilterFaults, useWallSearch } from './views/use-views.ts'
 
 // The first download does not need it. It loads right after, so that it is there if the server fails later.
 const EmptyState = lazyPart(async () => (await import('./empty-state.tsx')).EmptyState)
@@ -65,10 +65,11 @@ export function AlertsPage() {
   // The previous list bridges a short wait, which needs no remark.
   const isOverdue = useDebounced(isOther, 2 * second) && isOther
   const currentView = useCurrentView(view)
+  const wallSearch = useWallSearch(view)
   const { selected, ...selection } = useSelection()
   const isPainted = useAfterPaint(model.isLoaded || isError)
   const filter = useRef<FilterBarHandle>(null)
-  const { acknowledge, dialog } = useAcknowledge()
+  const acknowledge = useAcknowledge()
   const maySilence = useMaySilence()
   const navigate = useNavigate()
 
@@ -147,8 +148,7 @@ export function AlertsPage() {
     {
       key: 'w',
       label: t`Show on a wall display`,
-      run: () =>
-        void navigate({ to: '/wall', search: view.open.length === 0 || writeAlertsView({ ...view, open: [] }) }),
+      run: () => void navigate({ to: '/wall', search: wallSearch }),
     },
   ])
 
@@ -214,7 +214,6 @@ export function AlertsPage() {
         <Button variant="primary" onClick={() => silence(selected)}>{t`Silence ${selected.size}`}</Button>
         {maySilence && <Button onClick={() => acknowledge([...selected])}>{t`Acknowledge`}</Button>}
       </SelectionBar>
-      {dialog}
     </>
   )
 }

@@ -83,7 +83,7 @@ export const AlertsToolbar = memo(function AlertsToolbar(props: AlertsToolbarPro
         chips={view.chips}
         vocabulary={vocabulary}
         onChange={(chips) => change({ chips, open: [] })}
-        search={{ text: view.search, onChange: (search) => change({ search, open: [] }) }}
+        search={{ text: view.search, onChange: (changed) => change({ ...changed, open: [] }) }}
       >
         <ReceiverButton view={view} onRemove={() => change({ receiver: '', open: [] })} />
         {view.chips.map((chip) => {

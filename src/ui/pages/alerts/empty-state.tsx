@@ -4,16 +4,15 @@ import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireGroups } from '../../../api/tocsin/schema.ts'
-import { useIsCurrent } from '../../api/use-is-current.ts'
 import { Button, buttonClass } from '../../components/button/button.tsx'
 import { CopyButton } from '../../components/button/copy-button.tsx'
 import { Age, ShortTime } from '../../components/time/times.tsx'
 import { formatFilters, matchersOf } from '../../filter/chip.ts'
 import { alertCountText, alertStateNames } from '../../i18n/terms.ts'
 import { useServices } from '../../services.tsx'
-import { useIsNotReceiving } from '../status/use-problems.ts'
 import { type AlertsView, alertStates } from './alerts-view.ts'
 import classes from './empty-state.module.css'
+import { useMissingAlerts } from './use-missing-alerts.ts'
 import { filterByState, filterEntries, uniqueAlerts } from './view-model/entries.ts'
 import type { ViewControl } from './view-model/use-alerts-view.ts'
 import type { AlertsViewModel } from './view-model/use-alerts-view-model.ts'
@@ -36,39 +35,38 @@ export function EmptyState({ data, ...props }: EmptyStateProps) {
 
 function Reason({ data, control, model, faults }: EmptyStateProps & { readonly data: WireGroups }) {
   const { view } = control
-  const isCurrent = useIsCurrent('operation')
-  const isNotReceiving = useIsNotReceiving()
-  if (!isCurrent) {
+  const missing = useMissingAlerts()
+  const hasNoAlerts = (data.window?.matching ?? data.alerts.length) === 0
+  if (missing?.cause === 'old data' || (missing?.cause === 'sender' && hasNoAlerts && !faults.isFaulty)) {
     return (
       <section className={classes.empty}>
-        <h2>{t`No current data`}</h2>
-        <p>{t`Alerts may be firing that are not shown here.`}</p>
-      </section>
-    )
-  }
-  if (faults.isFaulty) return <NoMatch title={t`Check the filter`} control={control} model={model} />
-  if ((data.window?.matching ?? data.alerts.length) === 0 && (faults.isValid || isNotReceiving))
-    return <NoAlerts lastResolved={data.lastEnded} view={view} />
-  const isFiltered = view.chips.length > 0 || view.search + view.receiver !== ''
-  if (isFiltered && alertStates.every((state) => model.counts[state] === 0))
-    return <NoMatch title={t`No matching alerts`} control={control} model={model} />
-  return <NoneInState control={control} model={model} />
-}
-
-function NoAlerts({ lastResolved, view }: { readonly lastResolved: string | undefined; readonly view: AlertsView }) {
-  if (useIsNotReceiving()) {
-    return (
-      <section className={classes.empty}>
-        <h2>{t`Alerts are not reaching Tocsin`}</h2>
+        <h2>{missing.title}</h2>
         <p>
-          {t`Alerts may be firing that are not shown here.`} <Link to="/status">{t`Status`}</Link>
+          {t`Alerts may be firing that are not shown here.`}{' '}
+          {missing.cause === 'sender' && <Link to="/status">{t`Status`}</Link>}
         </p>
       </section>
     )
   }
+  if (faults.isFaulty) return <NoMatch title={t`Check the filter`} control={control} model={model} />
+  if (hasNoAlerts && faults.isValid)
+    return <NoAlerts title={missing?.title ?? t`All quiet`} lastResolved={data.lastEnded} view={view} />
+  const isFiltered = view.chips.length > 0 || view.search + view.receiver !== ''
+  if (isFiltered && alertStates.every((state) => model.counts[state] === 0))
+    return <NoMatch title={missing?.title ?? t`No matching alerts`} control={control} model={model} />
+  return <NoneInState control={control} model={model} />
+}
+
+interface NoAlertsProps {
+  readonly title: string
+  readonly lastResolved: string | undefined
+  readonly view: AlertsView
+}
+
+function NoAlerts({ title, lastResolved, view }: NoAlertsProps) {
   return (
     <section className={classes.empty}>
-      <h2>{t`All quiet`}</h2>
+      <h2>{title}</h2>
       <AppliedFilter view={view} />
       <SilenceSearched view={view} />
       {lastResolved === undefined ? (

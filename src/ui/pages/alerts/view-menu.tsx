@@ -16,7 +16,7 @@ import { DisplayMenu } from './display-menu.tsx'
 import { GroupByMenu } from './group-by-menu.tsx'
 import type { ViewControl } from './view-model/use-alerts-view.ts'
 import type { AlertsViewModel } from './view-model/use-alerts-view-model.ts'
-import { useCurrentView } from './views/use-views.ts'
+import { useCurrentView, useWallSearch } from './views/use-views.ts'
 import { ViewsDialog } from './views/views-dialog.tsx'
 import { SavedViews } from './views/views-menu.tsx'
 
@@ -36,6 +36,7 @@ const orderTexts: Readonly<Record<AlertSortOrder, string>> = {
 
 export function ViewMenu({ control: { view, change }, model, selected, vocabulary }: ViewMenuProps) {
   const current = useCurrentView(view)
+  const wallSearch = useWallSearch(view)
   const [isDialogOpen, setDialogOpen] = useState(false)
   const navigate = useNavigate()
   const search = writeAlertsView({ ...view, columns: [], open: [] })
@@ -75,7 +76,9 @@ export function ViewMenu({ control: { view, change }, model, selected, vocabular
         <Panels />
         <MenuSection aria-label={t`Actions`}>
           <MenuItem onAction={() => void navigate({ to: '/matrix', search })}>{t`Show as a matrix`}</MenuItem>
-          <MenuItem onAction={() => void navigate({ to: '/wall', search })}>{t`Show on a wall display`}</MenuItem>
+          <MenuItem
+            onAction={() => void navigate({ to: '/wall', search: wallSearch })}
+          >{t`Show on a wall display`}</MenuItem>
           <CopyMenu view={view} model={model} selected={selected} />
           <MenuItem onAction={() => setDialogOpen(true)}>{t`Save or delete views…`}</MenuItem>
         </MenuSection>

@@ -88,7 +88,7 @@ function NextOccurrences({ schedule }: { readonly schedule: WireSchedule }) {
       {isOpen && (
         <ol className="figures">
           {next.map((occurrence) => (
-            <li key={occurrence.startsAt}>
+            <li key={(occurrence.planned ?? occurrence).startsAt}>
               {periodText(occurrence, clock.now(), zone)}{' '}
               <SkipButton occurrence={occurrence} name={scheduleName(schedule)} />
             </li>

@@ -18,7 +18,8 @@ export function SkipButton({ occurrence, name }: { readonly occurrence: WireOccu
   const write = useScheduleChange()
   const maySilence = useMaySilence()
   const period = periodText(occurrence, clock.now(), useObservable(settings.timeZone))
-  const { scheduleID, startsAt, state } = occurrence
+  const { scheduleID, state } = occurrence
+  const { startsAt } = occurrence.planned ?? occurrence
   const isOff = isCancelled(occurrence)
   const { edited = [] } = useSchedules().data?.find(({ id }) => id === scheduleID) ?? {}
   const loss = edited.some((each) => each.startsAt === startsAt)

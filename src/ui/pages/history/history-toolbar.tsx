@@ -72,7 +72,7 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
       <FilterBar
         ref={searchRef}
         label={t`Search the history`}
-        search={{ text: view.search, onChange: (search) => onChange({ search }) }}
+        search={{ text: view.search, onChange }}
         chips={view.chips}
         vocabulary={vocabulary}
         onChange={(chips) => onChange({ chips })}

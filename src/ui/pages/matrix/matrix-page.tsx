@@ -12,15 +12,17 @@ import { FilterBar } from '../../components/filter-bar/filter-bar.tsx'
 import { IfCurrent } from '../../components/frame/if-current.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
+import { alertCountText } from '../../i18n/terms.ts'
 import type { SearchParams } from '../../url-search.ts'
 import { defaultStates, writeAlertsView } from '../alerts/alerts-view.ts'
 import { LoadingState } from '../alerts/loading-state.tsx'
 import { ReceiverButton } from '../alerts/receiver-button.tsx'
+import { useMissingAlerts } from '../alerts/use-missing-alerts.ts'
 import { useAlertsViewModel } from '../alerts/view-model/use-alerts-view-model.ts'
 import { FilterNotice } from '../alerts/views/filter-notice.tsx'
 import { statesText } from '../alerts/views/filter-text.ts'
 import { useFilterFaults, useUrlView } from '../alerts/views/use-views.ts'
-import { toMatrix } from './matrix.ts'
+import { countsText, toMatrix } from './matrix.ts'
 import classes from './matrix-page.module.css'
 import { MatrixTable } from './matrix-table.tsx'
 
@@ -50,7 +52,7 @@ export function MatrixPage() {
         chips={view.chips}
         vocabulary={model.vocabulary}
         onChange={(chips) => change({ view: { ...view, chips } })}
-        search={{ text: view.search, onChange: (search) => change({ view: { ...view, search } }) }}
+        search={{ text: view.search, onChange: (changed) => change({ view: { ...view, ...changed } }) }}
       >
         <ReceiverButton view={view} onRemove={() => change({ view: { ...view, receiver: '' } })} />
         {statesText(view) !== '' && (
@@ -77,19 +79,26 @@ export function MatrixPage() {
           onChange={(columns) => change({ columns })}
           options={namesOf(model.vocabulary, columns)}
         />
+        {model.alerts.length > 0 && (
+          <span>
+            <strong>{alertCountText(model.alerts.length)}</strong>: {countsText({ counts: model.severities })}
+          </span>
+        )}
         {matrix.moreColumns > 0 && (
           <span className="quiet">{t`Only the first ${matrix.columns.length} of ${matrix.columns.length + matrix.moreColumns} columns are shown.`}</span>
         )}
       </div>
       {!model.isLoaded && <LoadingState isError={data === undefined && isFetched} />}
       {model.isLoaded && model.alerts.length === 0 && (
-        <IfCurrent query="groups">
-          <p>{faults.isFaulty ? t`Check the filter` : t`No matching alerts`}</p>
-        </IfCurrent>
+        <IfCurrent query="groups">{faults.isFaulty ? <p>{t`Check the filter`}</p> : <NoAlerts />}</IfCurrent>
       )}
       {model.alerts.length > 0 && <MatrixTable matrix={matrix} labels={{ rows, columns }} view={view} />}
     </>
   )
+}
+
+function NoAlerts() {
+  return <p>{useMissingAlerts()?.title ?? t`No matching alerts`}</p>
 }
 
 /** Returns an option for each label name. They include the chosen name even when no alert has this label. */

@@ -73,7 +73,7 @@ function count(cells: Map<string, MatrixCell>, value: string, severity: Severity
 }
 
 /** Returns a text such as `2 critical, 88 warning`. */
-export function countsText({ counts }: MatrixCell): string {
+export function countsText({ counts }: Pick<MatrixCell, 'counts'>): string {
   return severities
     .flatMap((severity) => (counts[severity] ? `${counts[severity]} ${severityNames[severity]}` : []))
     .join(', ')

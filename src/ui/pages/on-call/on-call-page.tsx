@@ -19,6 +19,7 @@ import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { type CalendarDay, dayAfter } from '../calendar/calendar-days.ts'
 import classes from './on-call-page.module.css'
+import { relatedOverrides } from './related-overrides.ts'
 import { ShiftChart } from './shift-chart.tsx'
 import { Period, ShiftTime } from './shift-times.tsx'
 import { TakeOverDialog } from './take-over-dialog.tsx'
@@ -36,7 +37,9 @@ export function OnCallPage() {
   const mondayOf = (week: number): CalendarDay => dayAfter(today, week * 7 - sinceMonday, zone)
   const weeks = Array.from({ length: weeksShown }, (_, week) => mondayOf(week))
   const period = { from: mondayOf(0).start, to: mondayOf(weeksShown).start }
-  const { data: shifts, error } = useShifts(period.from, mondayOf(weeksListed).start)
+  // A response has a limited number of shifts. If they last five minutes, those since Monday do not reach the present.
+  const { data: shifts, error } = useShifts(undefined, mondayOf(weeksListed).start)
+  const { data: ofWeek = [] } = useShifts(period.from, mondayOf(1).start)
   const { data: operation, error: operationError } = useOperation()
   const failure = error ?? operationError
   return (
@@ -49,10 +52,11 @@ export function OnCallPage() {
       <div className={`${card.ground} ${classes.rotas}`}>
         {operation?.rotas?.map(({ name, members, outOfBounds = false }) => {
           const own = shifts?.filter(({ rota }) => rota === name) ?? []
+          const past = ofWeek.filter(({ rota, startsAt }) => rota === name && startsAt < (own[0]?.startsAt ?? ''))
           return (
             <Rota key={name} name={name} shifts={own} isOutOfBounds={outOfBounds}>
               <ShiftChart
-                shifts={own.filter(({ startsAt }) => Date.parse(startsAt) < period.to)}
+                shifts={[...past, ...own].filter(({ startsAt }) => Date.parse(startsAt) < period.to)}
                 members={members}
                 weeks={weeks}
                 {...period}
@@ -136,16 +140,25 @@ function Overrides() {
   const mayOverride = useMaySilence()
   if (overrides.length === 0)
     return <FieldError text={error === null ? undefined : t`The overrides could not be loaded: ${error.message}`} />
-  const end = ({ id, by, receiver }: WireOverride): void =>
-    void remove(id).then(
+  const end = (override: WireOverride, among = overrides): void => {
+    const { id, by, receiver } = override
+    const rest = among.filter((each) => each !== override)
+    const [other] = relatedOverrides([override], rest)
+    const offer = other && {
+      label: t`Also end: ${{ by: other.by }} instead of ${{ receiver: other.receiver }}`,
+      run: () => end(other, rest),
+    }
+    remove(id).then(
       (isRemoved) =>
         toasts.done(
           isRemoved
             ? t`Removed the override: ${by} instead of ${receiver}.`
             : t`The override had already ended: ${by} instead of ${receiver}.`,
+          offer,
         ),
       (error) => toasts.failed(failureText(error)),
     )
+  }
   return (
     <TitledCard title={t`Overrides`}>
       <ul className={classes.list}>

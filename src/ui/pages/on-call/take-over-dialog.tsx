@@ -16,9 +16,10 @@ import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { EndedCovers, useCovers } from './ended-covers.tsx'
 import classes from './on-call-page.module.css'
+import { relatedOverrides } from './related-overrides.ts'
 import { Period } from './shift-times.tsx'
 import { SideEffects } from './side-effects.tsx'
-import { useColleagues, useReplaced, useTakers } from './use-shifts.ts'
+import { useColleagues, useOverrides, useReplaced, useTakers } from './use-shifts.ts'
 import { takeOverKey, useTakeBack, useTakeOver } from './use-take-over.ts'
 
 interface TakeOverDialogProps {
@@ -45,6 +46,8 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
   const [swappedStart, setSwappedStart] = useState<string>()
   const isTakenBack = by === insteadOf
   const covers = useCovers(shift) ?? []
+  const related = relatedOverrides(covers, useOverrides().data ?? [])
+  const [alsoEnded, setAlsoEnded] = useState<ReadonlySet<string>>(new Set())
   const cover = by === null || period === undefined || isTakenBack ? undefined : { receiver, by, ...period }
   const isTaken = isOnly(by, useTakers(shift, cover))
   const isWholeShift = startsAt === shift.startsAt && endsAt === shift.endsAt
@@ -64,7 +67,8 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
   const submit = (): void => {
     // The second click of a double click may come before the button is disabled.
     if (queries.isMutating({ mutationKey: takeOverKey }) > 0) return
-    if (isTakenBack) takeBack.mutate({ member: by, covers })
+    if (isTakenBack)
+      takeBack.mutate({ member: by, covers: [...covers, ...related.filter(({ id }) => alsoEnded.has(id))] })
     if (cover === undefined) return
     const about = { createdBy: settings.creator.value || 'Someone', comment: comment.trim() }
     takeOver.mutate({ overrides: [{ ...cover, ...about }, ...(back ? [{ ...back, ...about }] : [])], isTaken })
@@ -95,7 +99,21 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
         choices={Array.from(members, (member) => ({ value: member, text: member }))}
       />
       {isTakenBack ? (
-        <EndedCovers shift={shift} />
+        <>
+          <EndedCovers shift={shift} />
+          {related.map(({ id, by, receiver, ...override }) => (
+            <label key={id} className={classes.swap}>
+              <input
+                type="checkbox"
+                checked={alsoEnded.has(id)}
+                onChange={() => setAlsoEnded(alsoEnded.symmetricDifference(new Set([id])))}
+              />
+              <span>
+                {t`Also end: ${by} instead of ${receiver}`} <Period {...override} />
+              </span>
+            </label>
+          ))}
+        </>
       ) : (
         <>
           <div className={classes.times}>

@@ -12,16 +12,18 @@ const overridesPath = 'api/tocsin/v1/overrides'
 
 /**
  * The shifts of all rotas in a period.
+ * @param from undefined means now
  * @param assumed lists them as if one member replaced another in this period
  */
-export function useShifts(from: Instant, to: Instant, assumed?: Assumption) {
+export function useShifts(from: Instant | undefined, to: Instant, assumed?: Assumption) {
   return useRotaResource<readonly WireShift[]>(shiftsPath(from, to, assumed))
 }
 
 type Assumption = Readonly<Record<'replace' | 'by', string>>
 
-function shiftsPath(from: Instant, to: Instant, assumed: Assumption | undefined): string {
-  const query = new URLSearchParams({ from: new Date(from).toISOString(), to: new Date(to).toISOString(), ...assumed })
+function shiftsPath(from: Instant | undefined, to: Instant, assumed: Assumption | undefined): string {
+  const start = from !== undefined && { from: new Date(from).toISOString() }
+  const query = new URLSearchParams({ ...start, to: new Date(to).toISOString(), ...assumed })
   return `api/tocsin/v1/shifts?${query}`
 }
 

@@ -20,12 +20,15 @@ export interface RouteAnswer {
   /** The route's receiver, the member of its rota, or a fallback. */
   readonly receiver: string
   readonly fallbackFor: string | undefined
-  /** `tried`: all its integrations are failing. `replaced`: they are, and a fallback stands in. */
+  /**
+   * `held`: it gets the alert in a digest. `tried`: all its integrations are failing. `replaced`: they are, and a
+   * fallback stands in.
+   */
   readonly result: (typeof results)[number]
 }
 
 /** In the order of the cards. */
-const results = ['notified', 'tried', 'replaced', 'suppressed', 'no integrations'] as const
+const results = ['notified', 'held', 'tried', 'replaced', 'suppressed', 'no integrations'] as const
 
 /**
  * Returns an answer for each route of the alert, and for each fallback that stands in.
@@ -42,11 +45,12 @@ export function routeAnswers(
     if (integrations.length === 0) return [{ ...own, result: 'no integrations' }]
     if (delivery.suppressions.length > 0) return [{ ...own, result: 'suppressed' }]
     const chain = [delivery.receiver, ...(healthOf ? delivery.standIns : [])]
+    const resultOf = (index: number) => (index === 0 && delivery.heldUntil !== undefined ? 'held' : 'notified')
     return chain.map((receiver, index) => ({
       ...own,
       receiver,
       fallbackFor: chain[index - 1],
-      result: healthOf?.(receiver) !== 'failing' ? 'notified' : index + 1 < chain.length ? 'replaced' : 'tried',
+      result: healthOf?.(receiver) !== 'failing' ? resultOf(index) : index + 1 < chain.length ? 'replaced' : 'tried',
     }))
   }
   return groups.flatMap(answersOf).sort((one, other) => results.indexOf(one.result) - results.indexOf(other.result))

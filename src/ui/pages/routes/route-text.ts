@@ -2,12 +2,21 @@
 
 import { t } from '@lingui/core/macro'
 import type { WireRoute } from '../../../api/tocsin/schema.ts'
+import { rotaLabel } from '../../alerts/rota-label.ts'
 import { formatDuration } from '../../components/time/format-time.ts'
 import { formatList } from '../../i18n/formats.ts'
 
-/** Lists the steps of a route, as in `team-lead after 15 m`. Returns '' if it has none. */
-export function stepsText({ escalate }: WireRoute): string {
-  return formatList(escalate.map(({ receiver, after }) => t`${receiver} after ${formatDuration(after)}`))
+/**
+ * Lists the steps of a route, as in `team-lead after 15 m`. Returns '' if it has none.
+ * @param members who gets each step, which differs from its receiver if that is a rota
+ */
+export function stepsText({ escalate }: WireRoute, members: readonly string[] = []): string {
+  return formatList(
+    escalate.map(({ receiver: name, after }, index) => {
+      const receiver = rotaLabel(name, members[index] === name ? undefined : members[index])
+      return t`${receiver} after ${formatDuration(after)}`
+    }),
+  )
 }
 
 /** Describes the options in which a route differs from its parent. For the root, describes all options. */

@@ -64,7 +64,9 @@ export function RoutesPage() {
   const explanation = labels && !isPending && !(isPast && past.isPending) ? live.data : undefined
   const healthOf = (receiver: string): Health => receivers.get(receiver)?.health ?? 'working'
   const answers = explanation && !isPast ? routeAnswers(explanation, isNow ? healthOf : undefined) : []
-  const notifying = new Set(answers.flatMap(({ result, group }) => (result === 'notified' ? group.routeId : [])))
+  const notifying = new Set(
+    answers.flatMap(({ result, group }) => (result === 'notified' || result === 'held' ? group.routeId : [])),
+  )
   const matched = new Map(
     matchingRoutes(explanation?.routes).map(
       ({ routeId, result }) => [routeId, result === 'assigned' ? 'target' : 'path'] as const,

@@ -30,7 +30,9 @@ interface RoutingResultProps {
 
 /** A card for each answer. */
 export function RoutingResult({ answers, ...props }: RoutingResultProps) {
-  const reached = new Set(answers.flatMap(({ result, receiver }) => (result === 'notified' ? receiver : [])))
+  const reached = new Set(
+    answers.flatMap(({ result, receiver }) => (result === 'notified' || result === 'held' ? receiver : [])),
+  )
   // A step may reach anyone, as the member of a rota or as a fallback.
   const escalating = answers.filter((each) => isSent(each) && props.routes.get(each.group.routeId)?.escalate.length)
   const mayBeReached = ({ receiver, group }: RouteAnswer): boolean =>
@@ -51,6 +53,7 @@ function isSent({ result }: RouteAnswer): boolean {
 
 function titleOf({ result, receiver }: RouteAnswer, mayBeReached: boolean): string {
   if (result === 'notified') return t`Notifies ${receiver}`
+  if (result === 'held') return t`Holds the alert for a digest to ${receiver}`
   if (result === 'tried') return t`Tries to notify ${receiver}`
   return mayBeReached ? t`Does not notify ${receiver} through this route` : t`Does not notify ${receiver}`
 }
@@ -87,6 +90,13 @@ function AnswerCard({ answer, title, explanation, routes, receivers, isNow }: An
             <Suppression key={suppression.reason} suppression={suppression} explanation={explanation} isNow={isNow} />
           ))}
         {result === 'no integrations' && <p>{t`It has no integrations.`}</p>}
+        {result === 'held' && delivery.heldUntil !== undefined && (
+          <p className="warning-text">
+            <Trans>
+              Its rate limit is reached. The digest is due at <ShortTime at={delivery.heldUntil} />.
+            </Trans>
+          </p>
+        )}
         {result === 'replaced' && <p>{t`All attempts fail. It takes over again as soon as one succeeds.`}</p>}
         {isFailing && fallback !== undefined && !(isNow && delivery.standIns.length > 0) && (
           <p>{t`If it keeps failing, ${fallback} stands in.`}</p>
@@ -118,7 +128,9 @@ function RouteFacts({ route, group }: { readonly route: WireRoute; readonly grou
         <Fact name={t`Group wait`}>{formatDuration(route.groupWait)}</Fact>
         <Fact name={t`Group interval`}>{formatDuration(route.groupInterval)}</Fact>
         <Fact name={t`Repeat interval`}>{formatDuration(route.repeatInterval)}</Fact>
-        {route.escalate.length > 0 && <Fact name={t`Escalation, unless acknowledged`}>{stepsText(route)}</Fact>}
+        {route.escalate.length > 0 && (
+          <Fact name={t`Escalation, unless acknowledged`}>{stepsText(route, group.delivery?.stepReceivers)}</Fact>
+        )}
         <Fact name={t`Grouped by`}>
           <Grouping route={route} group={group} />
         </Fact>

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { useNavigate } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
 import type { WirePostableSilence } from '../../../api/v2/schema.ts'
+import { droppedSkips } from '../../../features/schedules/save-effects.ts'
 import type { WirePostableSchedule, WireRecurrence, WireSchedule } from '../../../features/schedules/schema.ts'
 import { showSavedSchedule, useScheduleChange, useSchedules } from '../../api/schedule-queries.ts'
 import { asNewSchedule, saveSchedule } from '../../api/schedule-writes.ts'
@@ -15,7 +16,7 @@ import { leftAloneText, periodsText, scheduleName } from '../calendar/schedule-t
 import { postableFromDraft, type SilenceDraft } from '../silence-form/draft.ts'
 import { DraftForm } from '../silence-form/draft-form.tsx'
 import { useDraft } from '../silence-form/use-draft.ts'
-import { discardStoredEdits, useBlankFormName, useStoredEdits } from '../silence-form/use-stored-edits.ts'
+import { discardStoredEdits, useStoredEdits, useVisitName } from '../silence-form/use-stored-edits.ts'
 import { OccurrencePreview } from './occurrence-preview.tsx'
 import { RecurrenceFields } from './recurrence-fields.tsx'
 import {
@@ -54,8 +55,7 @@ export function ScheduleForm({ edited, initialSilence, initialRecurrence, silenc
   const write = useScheduleChange()
   const { refetch } = useSchedules()
   const isSignedIn = useIdentity()?.name !== undefined
-  const blankName = useBlankFormName()
-  const name = `schedule ${edited?.base.id ?? blankName}`
+  const name = `schedule ${edited?.base.id ?? ''} ${useVisitName()}`
   const draftState = useDraft(initialSilence, [name])
   const storedTimes = useStoredEdits<RecurrenceDraft>([`times of ${name}`])
   const times = { ...recurrenceDraftOf(initialRecurrence), ...storedTimes.edits }
@@ -96,7 +96,12 @@ export function ScheduleForm({ edited, initialSilence, initialRecurrence, silenc
     const moved = saved.skipped?.filter(({ startsAt }) => !known.includes(startsAt)) ?? []
     const periods = periodsText(moved, services)
     const skips = moved.length === 0 ? '' : ` · ${t`Skipped: ${periods}`}`
-    services.toasts.done(t`Schedule saved: ${scheduleName(saved)}` + skips + leftAloneText(saved, services))
+    const dropped = periodsText(
+      edited?.latest ? droppedSkips(edited.latest, saved, services.clock.now()) : [],
+      services,
+    )
+    const loss = dropped && ` · ${t`These skips no longer apply: ${dropped}`}`
+    services.toasts.done(t`Schedule saved: ${scheduleName(saved)}` + skips + loss + leftAloneText(saved, services))
     showSavedSchedule(services.queries, saved)
     leave()
   }
@@ -126,10 +131,14 @@ export function ScheduleForm({ edited, initialSilence, initialRecurrence, silenc
         const changes = describeChanges({ base, latest: outcome.latest }).join('; ') || '–'
         return t`Not saved: someone has changed this schedule (${changes}). The fields that you changed keep your input. Check them, and save again.`
       }
-      case 'discards edits': {
-        setWarnedOf(outcome.occurrences.map(({ startsAt }) => startsAt))
-        const periods = periodsText(outcome.occurrences, services)
-        return t`Not saved yet: this changes the time or the matchers of occurrences that someone has extended or edited (${periods}). Save again to discard those edits.`
+      case 'has losses': {
+        setWarnedOf([...outcome.edited, ...outcome.ended].map(({ startsAt }) => startsAt))
+        const periods = periodsText(outcome.edited, services)
+        const running = periodsText(outcome.ended, services)
+        const end = running && t`Saving ends the running silence (${running}) at once, so its alerts are notified.`
+        return periods === ''
+          ? t`Not saved yet. ${end} Save again to do that.`
+          : `${t`Not saved yet: this changes the time or the matchers of occurrences that someone has extended or edited (${periods}). Save again to discard those edits.`} ${end}`.trim()
       }
       default:
         return outcome satisfies never

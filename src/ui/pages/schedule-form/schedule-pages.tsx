@@ -10,7 +10,7 @@ import { PageTitle } from '../../components/frame/page-title.tsx'
 import { useServices } from '../../services.tsx'
 import type { SearchParams } from '../../url-search.ts'
 import { draftFromContent, draftFromUrl } from '../silence-form/draft.ts'
-import { useStoredEdits } from '../silence-form/use-stored-edits.ts'
+import { useStoredEdits, useVisitName } from '../silence-form/use-stored-edits.ts'
 import { ScheduleForm } from './schedule-form.tsx'
 
 /** The URL can fill in the form, as it can for a silence. */
@@ -57,7 +57,9 @@ export function EditSchedulePage() {
 /** Shows the latest version until the user changes something. From then on, the form outlasts even a deletion. */
 function EditSchedule({ id }: { readonly id: string }) {
   const { data, error } = useSchedules()
-  const { edits, change, discard } = useStoredEdits<{ base: WireSchedule }>([`version of schedule ${id}`])
+  const { edits, change, discard } = useStoredEdits<{ base: WireSchedule }>([
+    `version of schedule ${id} ${useVisitName()}`,
+  ])
   const latest = data?.find((each) => each.id === id)
   const base = edits.base ?? latest
   const initialSilence = useMemo(() => base && draftFromContent(base), [base])

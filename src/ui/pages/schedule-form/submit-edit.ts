@@ -1,6 +1,7 @@
 // Saves the form of an existing schedule, unless that would undo something that the user has not seen.
 
 import { keepsTime } from '../../../features/schedules/keeps-time.ts'
+import { endedOccurrences } from '../../../features/schedules/save-effects.ts'
 import type {
   WireOccurrence,
   WirePeriod,
@@ -16,7 +17,7 @@ export interface ScheduleEdit {
   /** The version that the form shows. */
   readonly base: WireSchedule
   readonly body: WirePostableSchedule
-  /** The starts of the edited occurrences about which the user has been warned. */
+  /** The starts of the occurrences about which the user has been warned. */
   readonly warnedOf: readonly string[]
   readonly now: Instant
 }
@@ -26,13 +27,21 @@ export type EditOutcome =
   | { readonly kind: 'saved'; readonly schedule: WireSchedule }
   | { readonly kind: 'outdated'; readonly latest: WireSchedule }
   | { readonly kind: 'deleted' }
-  | { readonly kind: 'discards edits'; readonly occurrences: readonly WireOccurrence[] }
+  | ({ readonly kind: 'has losses' } & Losses)
+
+interface Losses {
+  /** The occurrences whose extensions or edits the save discards. */
+  readonly edited: readonly WireOccurrence[]
+  /** The running occurrence, if the save ends it. */
+  readonly ended: readonly WireOccurrence[]
+}
 
 /** Rejects with an ApiError if the request fails for any other reason. */
 export async function submitEdit(client: ScheduleClient, edit: ScheduleEdit): Promise<EditOutcome> {
   const { base, body, warnedOf } = edit
-  const occurrences = await findDiscardedEdits(client, edit)
-  if (occurrences.some(({ startsAt }) => !warnedOf.includes(startsAt))) return { kind: 'discards edits', occurrences }
+  const { edited, ended } = await findLosses(client, edit)
+  if ([...edited, ...ended].some(({ startsAt }) => !warnedOf.includes(startsAt)))
+    return { kind: 'has losses', edited, ended }
   try {
     return { kind: 'saved', schedule: await saveSchedule(client, { ...body, id: base.id }, base.updatedAt) }
   } catch (error) {
@@ -43,17 +52,19 @@ export async function submitEdit(client: ScheduleClient, edit: ScheduleEdit): Pr
 }
 
 /** Asks the server, because extending a silence does not change the version of its schedule. */
-async function findDiscardedEdits(
-  client: ScheduleClient,
-  { base, body, now }: ScheduleEdit,
-): Promise<readonly WireOccurrence[]> {
+async function findLosses(client: ScheduleClient, { base, body, now }: ScheduleEdit): Promise<Losses> {
   const latest = await fetchSchedule(client, base.id)
   // The save of an outdated version is refused, and so discards nothing.
-  if (latest?.edited === undefined || Date.parse(latest.updatedAt) > Date.parse(base.updatedAt)) return []
+  const isCurrent = latest !== undefined && Date.parse(latest.updatedAt) <= Date.parse(base.updatedAt)
+  if (!isCurrent || (!latest.edited && !latest.next.some(({ state }) => state === 'active')))
+    return { edited: [], ended: [] }
   const { id, matchers, createdBy, comment, annotations, ...recurrence } = body
   const asText = ({ name, value, isRegex = false, isEqual = true }: (typeof matchers)[number]): string =>
     JSON.stringify([name, value, isRegex, isEqual])
-  if (matchers.map(asText).join() !== latest.matchers.map(asText).join()) return latest.edited
+  const hasOtherMatchers = matchers.map(asText).join() !== latest.matchers.map(asText).join()
   const next = await client.request<readonly WirePeriod[]>(previewPath(recurrence))
-  return latest.edited.filter((occurrence) => !keepsTime(occurrence, next, now))
+  return {
+    edited: latest.edited?.filter((occurrence) => hasOtherMatchers || !keepsTime(occurrence, next, now)) ?? [],
+    ended: endedOccurrences(latest, next, now),
+  }
 }

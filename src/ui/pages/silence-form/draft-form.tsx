@@ -34,6 +34,8 @@ interface DraftFormProps {
   readonly onCancel: () => void
   readonly renderTimes: (errors: DraftErrors) => ReactNode
   readonly abovePreview?: ReactNode
+  /** Whether this is the form for a new silence. */
+  readonly isNew?: boolean
   /** A text beside the button, while no submit has a message of its own. */
   readonly notice?: string | undefined
 }
@@ -63,6 +65,7 @@ export function DraftForm(props: DraftFormProps) {
     ...(hasAsked && isAnonymous && { creator: t`Enter your name, or save again without one.` }),
   }
   const [beganEmpty] = useState(preview.sets.length === 0)
+  const isLinked = props.isNew === true && !beganEmpty && draft.chosen === undefined
   useEffect(() => {
     if (beganEmpty) matchersField.current?.focus()
   }, [beganEmpty])
@@ -120,7 +123,7 @@ export function DraftForm(props: DraftFormProps) {
         <div className={classes.columns}>
           <div className={`${card.box} ${classes.fields}`}>
             <div>
-              <MatchersField ref={matchersField} draftState={draftState} error={errors.chips} />
+              <MatchersField ref={matchersField} draftState={draftState} error={errors.chips} isLinked={isLinked} />
               {isNarrow && <ExclusionWarning draftState={draftState} />}
               <RoleNotice
                 silences={chipSetsOf(draft)}

@@ -36,6 +36,8 @@ export interface SilenceDraft {
   readonly chosen: readonly string[] | undefined
   /** Wider matchers that the user can choose in place of `chips`, after a search for a host. */
   readonly offers?: readonly SearchOffer[]
+  /** The texts of the matchers that the user has entered one by one. The form does not question them. */
+  readonly deliberate?: readonly string[]
   /** The zone in which the start and the end are entered: `local`, `UTC` or a name such as `Asia/Tokyo`. */
   readonly inputZone: string
   /** The requests of submits that have failed. The server may have saved them nevertheless. */
@@ -45,6 +47,8 @@ export interface SilenceDraft {
   readonly duration: DurationChoice
   /** Which of the two times the user has entered first. Only an end that came second follows the start. */
   readonly firstEntered: 'start' | 'end' | undefined
+  /** The times that the user has entered or moved. See `withInputZone`. */
+  readonly entered?: readonly ('start' | 'end')[]
   readonly creator: string
   readonly comment: string
   readonly annotations: readonly Annotation[]
@@ -138,6 +142,23 @@ export function replaceChips(
   replace: (chip: Chip) => readonly Chip[],
 ): Pick<SilenceDraft, 'chips' | 'variants'> {
   return { chips: chips.flatMap(replace), variants: variants.map((own) => own.flatMap(replace)) }
+}
+
+/**
+ * Returns the change to another time zone. Whoever has typed 22:00 and then chooses Tokyo means 22:00 there. A time
+ * that the user has not touched stays the same moment, so its text changes.
+ */
+export function withInputZone(draft: SilenceDraft, inputZone: string): Partial<SilenceDraft> {
+  const { start, duration, entered = [] } = draft
+  const convert = (which: 'start' | 'end', text: string): string => {
+    const at = entered.includes(which) ? undefined : parseLocalDateTime(text, draft.inputZone)
+    return at === undefined ? text : formatLocalDateTime(at, inputZone)
+  }
+  return {
+    inputZone,
+    start: start && convert('start', start),
+    duration: duration.kind === 'until' ? { kind: 'until', text: convert('end', duration.text) } : duration,
+  }
 }
 
 export type DraftErrors = Readonly<Partial<Record<keyof SilenceDraft, string>>>

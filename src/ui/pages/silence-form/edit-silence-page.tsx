@@ -19,7 +19,7 @@ import { mergeDraft } from './merge-draft.ts'
 import { SilenceForm } from './silence-form.tsx'
 import { useDraft } from './use-draft.ts'
 import { usePlannedPeriod } from './use-planned-period.ts'
-import { useStoredEdits } from './use-stored-edits.ts'
+import { useStoredEdits, useVisitName } from './use-stored-edits.ts'
 
 const retryInterval: Duration = 3 * second
 
@@ -70,7 +70,7 @@ interface Origin {
 
 function EditSilence({ opened, planned }: EditSilenceProps) {
   const { client, clock, settings } = useServices()
-  const name = `silence ${opened.id}`
+  const name = `silence ${opened.id} ${useVisitName()}`
   const origin = useStoredEdits<Origin>([`origin of ${name}`])
   const { base = opened, isDeleted = false, note: notice } = origin.edits
   const isRecreated = base.status.state === 'expired' || isDeleted

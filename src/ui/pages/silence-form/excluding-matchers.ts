@@ -15,18 +15,23 @@ export interface ExcludingMatchers {
 /** The end of a UUID, or the id of a container. */
 const generatedId = /[\da-f]{12}/
 
-/** Returns the fewest matchers whose removal lets a pattern or a list match another value among the alerts. */
+/**
+ * Returns the fewest matchers whose removal lets a pattern or a list match another value among the alerts.
+ * @param deliberate the texts of matchers that are meant to keep alerts out
+ */
 export function findExcludingMatchers(
   matchers: readonly Matcher[],
   alerts: readonly Labels[],
+  deliberate: readonly string[] = [],
 ): ExcludingMatchers | undefined {
   const names = new Set(matchers.map(({ name }) => name))
   // A silence of all alerts of `db-.*` in one cluster was not copied from an alert, so each matcher is intended.
   if (!names.has(alertNameLabel)) return undefined
-  const { '=': removable = [], '=~': wide = [] } = Object.groupBy(
+  const { '=': exact = [], '=~': wide = [] } = Object.groupBy(
     matchers.filter(({ name }) => name !== alertNameLabel),
     ({ type }) => type,
   )
+  const removable = exact.filter((matcher) => !deliberate.includes(String(matcher)))
   const kept = matchers.filter((matcher) => !removable.includes(matcher))
   const candidates = alerts.filter((labels) => matchesAll(kept, labels))
   const matching = candidates.filter((labels) => matchesAll(removable, labels))

@@ -12,16 +12,19 @@ import { useMediaQuery } from '../../use-media-query.ts'
 import form from './draft-form.module.css'
 import { MatcherAdvice, SearchOffers } from './matcher-advice.tsx'
 import classes from './matchers-field.module.css'
+import { OnlyHostField } from './only-host-field.tsx'
 import type { DraftState } from './use-draft.ts'
 
 interface MatchersFieldProps {
   readonly draftState: DraftState
   readonly error: string | undefined
+  /** Whether the matchers come from a link, and not from the user. */
+  readonly isLinked: boolean
   readonly ref: Ref<FilterBarHandle>
 }
 
 /** One bar for the matchers of all silences of the draft, and one for each variant. Many start collapsed. */
-export function MatchersField({ draftState, error, ref }: MatchersFieldProps) {
+export function MatchersField({ draftState, error, isLinked, ref }: MatchersFieldProps) {
   const { draft, preview, known, change } = draftState
   const { chips, variants } = draft
   const { vocabulary, corrections, onType } = known
@@ -88,6 +91,7 @@ export function MatchersField({ draftState, error, ref }: MatchersFieldProps) {
         bars
       )}
       {variants.length > 1 && !isCollapsible && <p className={form.note}>{t`Creates ${variants.length} silences.`}</p>}
+      {isLinked && <OnlyHostField draftState={draftState} />}
       <MatcherAdvice draftState={draftState} />
       {variants.length <= 1 && <SearchOffers draftState={draftState} />}
       <FieldError text={error} />

@@ -72,7 +72,7 @@ function guessEach(
     const inclusion = asInclusion(matcher)
     const guessed = guess(inclusion, inclusion !== matcher)
     if (guessed === undefined) continue
-    if (inclusion === matcher) guesses.set(matcher, guessed)
+    if (inclusion === matcher || guessed.type.startsWith('!')) guesses.set(matcher, guessed)
     // `namespace!=kafka` spares a namespace that may have no alerts yet, and `job!=kafka` would not.
     else if (guessed.name === matcher.name || vocabulary.counts(matcher.name).size === 0)
       guesses.set(matcher, new Matcher(guessed.type === '=' ? '!=' : '!~', guessed.name, guessed.value))

@@ -14,7 +14,7 @@ import { chosenDraft, hasChoice } from './choice/chosen-draft.ts'
 import { draftFromUrl, type SilenceDraft } from './draft.ts'
 import { SilenceForm } from './silence-form.tsx'
 import { useDraft } from './use-draft.ts'
-import { useBlankFormName } from './use-stored-edits.ts'
+import { useVisitName } from './use-stored-edits.ts'
 
 export function NewSilencePage() {
   const params = useSearch({ strict: false }) as SearchParams // parseUrlSearch returns SearchParams
@@ -74,8 +74,8 @@ function NewSilence({ urls, params, choiceAmong, onChips }: NewSilenceProps) {
     }),
     [params, choiceAmong, creator, timeZone],
   )
-  const blankName = useBlankFormName()
-  const names = urls.map((url) => url || blankName)
+  const visit = useVisitName()
+  const names = urls.map((url) => url || visit)
   const draftState = useDraft(initial, names)
   const change = (changed: Partial<SilenceDraft>): void => {
     draftState.change(changed)

@@ -39,13 +39,15 @@ interface PreviewContext {
   readonly editedId?: string
   /** The fingerprints of the chosen alerts. Without a choice, no alert is extra. */
   readonly chosen?: readonly string[] | undefined
+  /** See `SilenceDraft.deliberate`. */
+  readonly deliberate?: readonly string[] | undefined
 }
 
 /** @param silences the matchers of each silence */
 export function createPreview(
   silences: Preview['sets'],
   alerts: readonly WireAlert[],
-  { editedId, chosen }: PreviewContext = {},
+  { editedId, chosen, deliberate }: PreviewContext = {},
 ): Preview {
   const sets = silences.filter(({ length }) => length > 0)
   const matching = alerts.filter(({ labels }) => sets.some((matchers) => matchesAll(matchers, labels)))
@@ -65,6 +67,7 @@ export function createPreview(
         ? findExcludingMatchers(
             sets.flat(),
             alerts.map(({ labels }) => labels),
+            deliberate,
           )
         : undefined,
     released: alerts.filter(

@@ -96,6 +96,7 @@ export function SilenceForm({ draftState, replaced, editing, children }: Silence
           when: length,
         })}
         notice={editing?.notice}
+        isNew={editing === undefined}
         onSave={onSave}
         onCancel={onCancel}
         renderTimes={(errors) => (

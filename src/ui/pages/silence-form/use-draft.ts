@@ -45,11 +45,16 @@ export function useDraft(initial: SilenceDraft, names: readonly string[], edited
   const edited = { ...initial, ...edits }
   // The server ignores any other creator.
   const draft = { ...edited, creator: useIdentity()?.name ?? edited.creator }
-  const { chips, variants, chosen, inputZone, start, duration } = draft
+  const { chips, variants, chosen, deliberate, inputZone, start, duration } = draft
   const { data } = useAllGroups()
   const preview = useMemo(
-    () => createPreview(chipSetsOf({ chips, variants }).map(matchersOf), data?.alerts ?? [], { editedId, chosen }),
-    [chips, variants, chosen, data, editedId],
+    () =>
+      createPreview(chipSetsOf({ chips, variants }).map(matchersOf), data?.alerts ?? [], {
+        editedId,
+        chosen,
+        deliberate,
+      }),
+    [chips, variants, chosen, deliberate, data, editedId],
   )
   const known = useKnownLabels(preview.sets, chosen !== undefined)
   const past = usePastAlerts((preview.sets.length === 1 && preview.sets[0]) || []).data
@@ -69,10 +74,17 @@ export function useDraft(initial: SilenceDraft, names: readonly string[], edited
         start,
         duration,
         ...((changed.chips ?? changed.variants ?? changed.unconfirmed) && { chips, variants, chosen }),
+        ...(changed.chips && { deliberate: withAddedMatcher(draft, changed.chips) }),
         ...changed,
       }),
     discard,
   }
+}
+
+/** Pasted labels come several at a time, and may include some that the user has not looked at. */
+function withAddedMatcher({ chips, deliberate = [] }: SilenceDraft, changed: readonly Chip[]): readonly string[] {
+  const added = changed.map(({ text }) => text).filter((text) => !chips.some((chip) => chip.text === text))
+  return added.length === 1 ? [...deliberate, ...added] : deliberate
 }
 
 function withParsedChips({ chips, variants = [], ...edits }: Partial<SilenceDraft>): Partial<SilenceDraft> {

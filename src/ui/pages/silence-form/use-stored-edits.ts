@@ -60,12 +60,13 @@ export function useStoredEdits<Content>(
 }
 
 /**
- * Returns a name for a form whose URL does not identify it, such as a blank one. The name is that of its entry in the
- * browser's history, which Back and a reload keep, but another click on "New silence" or "Repeat…" does not.
+ * Returns a name for this visit to a form. It is that of the entry in the browser's history, which Back and a reload
+ * keep, but another click on "New silence" or "Edit" does not. An abandoned "30 m" must not be saved with a later
+ * comment.
  */
-export function useBlankFormName(): string {
+export function useVisitName(): string {
   const [key] = useState(useRouter().history.location.state.key)
-  return `blank ${key}`
+  return `visit ${key}`
 }
 
 /** Removes the edits of a form that is not open, under all of its names. */

@@ -12,6 +12,7 @@ import { cardBody, TitledCard } from '../../components/card/titled-card.tsx'
 import { ExactTime, ShortTime } from '../../components/time/times.tsx'
 import { clockOffsetText } from './clock-offset-text.ts'
 import { conditionTexts } from './condition-texts.ts'
+import { missingHeartbeats } from './summarize-problems.ts'
 
 export function Problems() {
   const { data } = useOperation()
@@ -30,6 +31,11 @@ export function Problems() {
           )
         )
       })}
+      {missingHeartbeats(data).map((name) => (
+        <Problem key={name} severity="critical" title={t`The heartbeat ${name} is missing`}>
+          <p>{t`Its sender's alerts are probably missing too. Check the sender. If the outage is planned, silence the alert TocsinHeartbeatMissing.`}</p>
+        </Problem>
+      ))}
       {config.refused !== undefined && (
         <Problem
           severity="critical"
@@ -89,6 +95,15 @@ export function Problems() {
           <p>{t`In the cluster, ${cluster.problem}. It may be down. If it is running, it also sends notifications until the replicas reconnect.`}</p>
         </Problem>
       )}
+      {cluster?.stopped?.map((address) => (
+        <Problem key={address} severity="warning" title={t`The replica at ${address} is not running`}>
+          <p>
+            <Trans>
+              Start it again. If it is no longer needed, remove it from <code className="mono">--cluster.peer</code>.
+            </Trans>
+          </p>
+        </Problem>
+      ))}
       {missingClusterFlag !== undefined && (
         <Problem severity="warning" title={t`Replicas may be unable to join`}>
           <p>

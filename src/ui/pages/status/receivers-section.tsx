@@ -63,8 +63,9 @@ function Row({ onTest, ...row }: ReceiverRow & { readonly onTest: (target: TestT
 
 function LastResult({ integration, onCall, state }: ReceiverRow) {
   if (integration === undefined) return onCall === undefined ? t`notifies no one` : t`${onCall} is on call`
-  const { lastSent, lastSentByOther, lastTested, lastChanged, lastFailed } = integration
-  const isTested = state === 'working' && [lastSent, lastSentByOther].every((each) => isLater(lastTested, each))
+  const { lastSent, lastSentByOther, lastTested, failedTest, lastChanged, lastFailed } = integration
+  const isTested =
+    state === 'working' && !failedTest && [lastSent, lastSentByOther].every((each) => isLater(lastTested, each))
   return (
     <>
       {state === 'failing' && <span className="critical-text">{t`failing`} · </span>}
@@ -92,6 +93,16 @@ function LastResult({ integration, onCall, state }: ReceiverRow) {
           {' '}
           · destination changed <Age at={lastChanged.at} /> ago
         </Trans>
+      )}
+      {failedTest && (
+        <details>
+          <summary className={isLater(lastSent, failedTest) ? undefined : 'warning-text'}>
+            <Trans>
+              test failed <Age at={failedTest.at} /> ago
+            </Trans>
+          </summary>
+          <TextWithLinks text={failedTest.error} />
+        </details>
       )}
       {state === 'working' && lastFailed !== undefined && (
         <details>

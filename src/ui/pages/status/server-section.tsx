@@ -93,9 +93,9 @@ function Member({ member }: { readonly member: ClusterMember }) {
   const { name, address, isSelf = false, since, version, clockOffset = 0 } = member
   return (
     <li>
-      {name}{' '}
+      {address}{' '}
       <span className="quiet">
-        {address} · {isSelf ? t`this server` : version === undefined ? 'Alertmanager' : `Tocsin ${version}`} ·{' '}
+        {name} · {isSelf ? t`this server` : version === undefined ? 'Alertmanager' : `Tocsin ${version}`} ·{' '}
         <Trans>
           since <ExactTime at={since} />
         </Trans>

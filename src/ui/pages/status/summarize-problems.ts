@@ -4,6 +4,7 @@
 import { plural, t } from '@lingui/core/macro'
 import type { WireOperation } from '../../../api/tocsin/operation-schema.ts'
 import type { WireReceiverRecord } from '../../../api/tocsin/schema.ts'
+import type { WireHeartbeats } from '../../../features/heartbeats/schema.ts'
 import type { ConditionName } from '../../../model/conditions.ts'
 import { hasProblem, type ReceiverRow, receiverRows } from './receiver-rows.ts'
 
@@ -11,11 +12,24 @@ interface ProblemSources {
   readonly receivers: readonly WireReceiverRecord[]
   readonly deadLetters: number
   readonly ignoredOverrides?: number
+  /** See `missingHeartbeats`. */
+  readonly heartbeats?: readonly string[]
   /** The conditions that hold. */
   readonly rules?: readonly ConditionName[]
   /** If memory is short: the name of the alert that takes the most. */
   readonly alert?: string | undefined
   readonly config: Pick<WireOperation['config'], 'refused' | 'parts'>
+}
+
+/** Returns the names of the heartbeats that are missing, unless someone has silenced their alerts. */
+export function missingHeartbeats({ heartbeats = [] }: WireHeartbeats): readonly string[] {
+  return heartbeats.flatMap(({ name, isMissing, isSilenced }) => (isMissing && !isSilenced ? name : []))
+}
+
+/** Names up to three heartbeats, so that the text fits on a wall display. */
+export function missingHeartbeatsText(names: readonly string[]): string {
+  const list = names.join(', ')
+  return names.length > 3 ? t`${names.length} heartbeats missing` : t`heartbeat missing: ${list}`
 }
 
 /** Returns the number of problems, and a text such as `1 failing receiver, 2 dead letters`. */
@@ -24,6 +38,7 @@ export function summarizeProblems({
   deadLetters,
   config,
   ignoredOverrides = 0,
+  heartbeats = [],
   rules = [],
   alert,
 }: ProblemSources): {
@@ -39,6 +54,7 @@ export function summarizeProblems({
   const parts = config.parts?.filter(({ error }) => error !== undefined).length ?? 0
   const has = (...some: readonly ConditionName[]): number => Number(some.some((rule) => rules.includes(rule)))
   const problems = [
+    { count: heartbeats.length, text: missingHeartbeatsText(heartbeats) },
     { count: has('TocsinAlertsRefused'), text: t`alerts are being rejected` },
     {
       count: has('TocsinAlertFlood'),

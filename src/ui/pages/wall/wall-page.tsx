@@ -16,6 +16,7 @@ import { alertStateNames, severityNames } from '../../i18n/terms.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { alertStates } from '../alerts/alerts-view.ts'
+import { useMissingAlerts } from '../alerts/use-missing-alerts.ts'
 import { type AlertsViewModel, useAlertsViewModel } from '../alerts/view-model/use-alerts-view-model.ts'
 import { isOtherWindow, windowParameters, windowStep } from '../alerts/view-model/window-parameters.ts'
 import { filterText } from '../alerts/views/filter-text.ts'
@@ -54,11 +55,13 @@ export function WallPage() {
   const titleOf = useMemo(() => wallTitles(model.groups), [model.groups])
   const problems = useProblems()
   const isCurrent = useIsCurrent('operation', 'receiver-records', 'dead-letters', 'views')
-  const isQuiet =
-    isCurrent && faults.isValid && problems.count === 0 && alertStates.every((state) => model.counts[state] === 0)
+  const missing = useMissingAlerts()
+  const hasNoAlerts = alertStates.every((state) => model.counts[state] === 0)
+  const isQuiet = isCurrent && missing === undefined && faults.isValid && problems.count === 0 && hasNoAlerts
   const emptyText = (): string => {
     if (!isCurrent) return t`No current data`
     if (faults.isFaulty) return t`Check the filter`
+    if (missing !== undefined && (missing.cause !== 'start' || hasNoAlerts)) return missing.title
     if (isQuiet) return t`All quiet`
     return view.states.has('active') ? t`No active alerts` : t`No alerts in these states`
   }

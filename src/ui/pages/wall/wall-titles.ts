@@ -1,16 +1,19 @@
 // Names the groups on the wall display, so that each line differs from the others within its room. The function is
 // pure.
 
+import { placeNames } from '../../../model/labels/label-ranks.ts'
 import { shortenValues } from '../../../model/labels/shorten-values.ts'
 import { compareAlerts } from '../../alerts/alert-comparison.ts'
+import { type Labels, labelOf } from '../../filter/labels.ts'
 import { type DisplayGroup, titleLabels } from '../alerts/view-model/grouping.ts'
 
 const maxValueLength = 36
+const maxPlaces = 3
 
 export interface WallTitle {
   /** The values of the grouping labels, without the severity. */
   readonly text: string
-  /** What all alerts of the group are on, and where. */
+  /** What all alerts of the group are on, and where. Alerts in several places have a list of these. */
   readonly subject: string
 }
 
@@ -24,10 +27,23 @@ export function wallTitles(groups: readonly DisplayGroup[]): (group: DisplayGrou
   return ({ title, entries, more }) => {
     const alerts = entries.map(({ alert }) => alert)
     const { sharedLabels, labelsOf } = compareAlerts(alerts, { title, isPartial: more > 0 })
-    const own = alerts.length === 1 ? alerts.flatMap(labelsOf) : []
+    const own = alerts.length + more === 1 ? alerts.flatMap(labelsOf) : []
+    const named = [...Object.keys(title), ...sharedLabels.map(([name]) => name)]
+    const places = alerts.length > 1 || more > 0 ? placesOf(alerts, named) : []
+    const rest = places.length > maxPlaces ? [`+${places.length - maxPlaces}`] : more > 0 && places[0] ? ['…'] : []
+    const subject = join([...sharedLabels.map(([, value]) => value), ...own.map(({ value }) => value)])
     return {
       text: join(titleLabels(title).map(([name, value]) => (name === 'severity' ? '' : value))),
-      subject: join([...sharedLabels.map(([, value]) => value), ...own.map(({ value }) => value)]),
+      subject: `${subject} ${[...places.slice(0, maxPlaces).map(shorten), ...rest].join(', ')}`.trim(),
     }
   }
+}
+
+/** Returns the values of the narrowest place that the title lacks, the most frequent first. */
+function placesOf(alerts: readonly { readonly labels: Labels }[], named: readonly string[]): readonly string[] {
+  const valuesOf = (name: string): readonly string[] => alerts.flatMap(({ labels }) => labelOf(labels, name) || [])
+  const name = placeNames.find((each) => !named.includes(each) && valuesOf(each).length > 0)
+  return [...Map.groupBy(valuesOf(name ?? ''), String)]
+    .sort(([one, ones], [other, others]) => others.length - ones.length || one.localeCompare(other))
+    .map(([value]) => value)
 }

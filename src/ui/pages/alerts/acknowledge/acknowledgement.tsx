@@ -8,10 +8,10 @@ import { TextWithLinks } from '../../../components/text/safe-link.tsx'
 import { Age, ExactTime } from '../../../components/time/times.tsx'
 import { useMaySilence } from '../../../identity/use-identity.ts'
 import classes from './acknowledgement.module.css'
+import { EscalateButton } from './escalate-button.tsx'
 import { useEscalations } from './next-step.tsx'
 import { useAcknowledge } from './use-acknowledge.tsx'
 import { useAcknowledgementChanges, useAcknowledgements } from './use-acknowledgements.ts'
-import { EscalateButton } from './use-escalate.tsx'
 
 export function AcknowledgedBadge({ createdBy, comment }: WireAcknowledgement) {
   return (
@@ -46,7 +46,7 @@ export function AcknowledgementNote({ fingerprint }: { readonly fingerprint: str
 
 export function AcknowledgementButtons({ fingerprint }: { readonly fingerprint: string }) {
   const acknowledgement = useAcknowledgements()?.get(fingerprint)
-  const { acknowledge, dialog } = useAcknowledge()
+  const acknowledge = useAcknowledge()
   const { remove } = useAcknowledgementChanges()
   const onRequest = useEscalations()?.get(fingerprint)?.onRequest ?? []
   if (!useMaySilence()) return null
@@ -59,7 +59,6 @@ export function AcknowledgementButtons({ fingerprint }: { readonly fingerprint: 
         <Button variant="text" onClick={() => remove([acknowledgement])}>{t`Remove acknowledgement`}</Button>
       )}
       <EscalateButton variant="text" alerts={{ fingerprints: [fingerprint] }} onRequest={onRequest} />
-      {dialog}
     </>
   )
 }

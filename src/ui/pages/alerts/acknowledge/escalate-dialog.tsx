@@ -31,7 +31,7 @@ const listed = (names: readonly string[]): string => [...new Set(names)].join(',
 
 export function EscalateDialog({
   alerts,
-  onRequest: offered,
+  onRequest,
   suggestedName,
   suggestedNote = '',
   unnamed = '',
@@ -41,8 +41,6 @@ export function EscalateDialog({
   const identityName = useIdentity()?.name
   const [name, setName] = useState(suggestedName ?? settings.creator.value)
   const [comment, setComment] = useState(suggestedNote)
-  // A live update must not change whom the button pages after the person has read it.
-  const [onRequest] = useState(offered)
   const createdBy = identityName ?? (name.trim() || unnamed)
   const { mutate, error, isPending } = useMutation({
     mutationFn: () =>

@@ -1,6 +1,6 @@
 // Acknowledges alerts with one key or click. A dialog opens only if that is not enough.
 
-import { type ReactNode, Suspense, useRef, useState } from 'react'
+import { useRef } from 'react'
 import { breaksPolicy, failureText } from '../../../api/failure-text.ts'
 import type { QueryName } from '../../../api/query-names.ts'
 import { useIdentity } from '../../../identity/use-identity.ts'
@@ -14,16 +14,17 @@ const AcknowledgeDialog = lazyPart(async () => (await import('./acknowledge-dial
 /** @param hasDialog whether the user wants to add a note or an end */
 export type Acknowledge = (fingerprints: readonly string[], hasDialog?: boolean) => void
 
-/** The caller has to render `dialog`. */
-export function useAcknowledge(): { readonly acknowledge: Acknowledge; readonly dialog: ReactNode } {
-  const { queries, settings, toasts } = useServices()
+/** Returns a function that leaves the acknowledgements of colleagues alone, unless only these are chosen. */
+export function useAcknowledge(): Acknowledge {
+  const { dialog, queries, settings, toasts } = useServices()
   const identity = useIdentity()
   const known = useAcknowledgements()
   const { save } = useAcknowledgementChanges()
-  const [open, setOpen] = useState<ChosenAlerts>()
+  const open = (chosen: ChosenAlerts): void =>
+    dialog.set(<AcknowledgeDialog key={chosen.fingerprints.join()} {...chosen} onClose={() => dialog.set(undefined)} />)
   /** The alerts of the requests whose result the list does not show yet. A double click would send them twice. */
   const pending = useRef(new Set<string>())
-  const acknowledge: Acknowledge = (selected, hasDialog = false) => {
+  return (selected, hasDialog = false) => {
     if (selected.length === 0) return
     const createdBy = identity?.name ?? settings.creator.value
     const seen = selected.flatMap((each) => known?.get(each) ?? [])
@@ -33,7 +34,7 @@ export function useAcknowledge(): { readonly acknowledge: Acknowledge; readonly 
     const replaced = skipped.length === 0 ? seen : seen.filter((each) => each.createdBy === createdBy)
     const fingerprints = selected.filter((each) => !known?.has(each))
     if (hasDialog || createdBy === '' || fingerprints.length === 0)
-      return setOpen({
+      return open({
         fingerprints: [...replaced.map((each) => each.fingerprint), ...fingerprints],
         replaced,
         skipped,
@@ -46,13 +47,9 @@ export function useAcknowledge(): { readonly acknowledge: Acknowledge; readonly 
         queries.refetchQueries({ queryKey: ['acknowledgements' satisfies QueryName] }, { cancelRefetch: false }),
       )
       .catch((error) => {
-        if (breaksPolicy(error)) setOpen({ fingerprints, skipped, refusal: failureText(error) })
+        if (breaksPolicy(error)) open({ fingerprints, skipped, refusal: failureText(error) })
         else toasts.failed(failureText(error))
       })
       .finally(() => pending.current.delete(key))
-  }
-  return {
-    acknowledge,
-    dialog: <Suspense>{open && <AcknowledgeDialog {...open} onClose={() => setOpen(undefined)} />}</Suspense>,
   }
 }

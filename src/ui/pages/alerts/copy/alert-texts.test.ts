@@ -55,7 +55,7 @@ test('Markdown has no markup from labels', () => {
 - critical: db\\_7: 92 % full (14 m)
 
 **All alerts**
-- other: \\<b\\> - y (14 m)`)
+- other: \\[x\\]\\(javascript:alert\\(1\\)\\) \\<b\\> - y (14 m)`)
 })
 
 test('plain text', () => {
@@ -63,7 +63,7 @@ test('plain text', () => {
 - critical: db_7: 92 % full (14 m)
 
 All alerts
-- other: <b> - y (14 m)`)
+- other: [x](javascript:alert(1)) <b> - y (14 m)`)
 })
 
 test('CSV has no formulas', () => {
@@ -76,4 +76,14 @@ test('CSV has no formulas', () => {
       '',
     ].join('\r\n'),
   )
+})
+
+test('a copy says where the alerts are', () => {
+  const shared = { alertname: 'DiskFull', severity: 'critical', cluster: 'eu', namespace: 'shop', mountpoint: '/var' }
+  const alerts = ['db-1', 'db-2'].map((instance) => alertOf({ ...shared, instance }, ''))
+  for (const listed of [alerts, alerts.slice(1)]) {
+    const text = toPlainText([groupOf({ alertname: 'DiskFull' }, listed)], now)
+    for (const value of ['eu', 'shop', '/var', 'db-2'])
+      expect(text.split(new RegExp(`[ =]${value}\\b`)), text).toHaveLength(2)
+  }
 })

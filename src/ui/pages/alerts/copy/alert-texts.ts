@@ -7,7 +7,7 @@ import { formatCsv } from '../../../../model/csv.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
 import { compareAlerts } from '../../../alerts/alert-comparison.ts'
 import { formatAge } from '../../../components/time/format-time.ts'
-import { labelOf, summaryOf } from '../../../filter/labels.ts'
+import { type Label, labelOf, summaryOf } from '../../../filter/labels.ts'
 import { severityNames } from '../../../i18n/terms.ts'
 import { type DisplayGroup, titleLabels } from '../view-model/grouping.ts'
 
@@ -31,19 +31,29 @@ function toList(groups: readonly DisplayGroup[], { now, escapeText, emphasis }: 
   const inOneLine = (text: string): string => escapeText(text.replace(/\s+/g, ' '))
   return groups
     .map((group) => {
-      const title = titleLabels(group.title).map(([name, value]) => (name === 'alertname' ? value : `${name}=${value}`))
       const comparison = compareAlerts(
         group.entries.map(({ alert }) => alert),
-        { title: group.title, lineLength: 160 },
+        { title: group.title, isPartial: group.more > 0, lineLength: 160 },
       )
+      const others = comparison.sharedOthers.map(({ name, value }): Label => [name, value])
+      const title = [...titleLabels(group.title), ...comparison.sharedLabels, ...others].map(labelText)
       const lines = group.entries.map(({ alert, severity, startsAt }) => {
-        const names = comparison.labelsOf(alert).map(({ value }) => value)
-        const text = [names.join(' '), summaryOf(alert.annotations)].filter((part) => part !== '').join(': ')
+        const { object, tags } = comparison.rowOf(alert)
+        const names = [
+          comparison.nameOf(alert),
+          ...object.map(({ value }) => value),
+          ...tags.map(({ name, value }) => labelText([name, value])),
+        ]
+        const text = [names.join(' ').trim(), summaryOf(alert.annotations)].filter((part) => part !== '').join(': ')
         return `- ${severityNames[severity]}: ${inOneLine(text || labelOf(alert.labels, 'alertname'))} (${formatAge(now - startsAt)})`
       })
       return [`${emphasis}${inOneLine(title.join(' ') || t`All alerts`)}${emphasis}`, ...lines].join('\n')
     })
     .join('\n\n')
+}
+
+function labelText([name, value]: Label): string {
+  return name === 'alertname' ? value : `${name}=${value}`
 }
 
 /** Escapes all characters that have a meaning in Markdown, so a label can contain neither a link nor HTML. */

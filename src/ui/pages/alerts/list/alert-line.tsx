@@ -42,11 +42,9 @@ export interface AlertLineActions {
   readonly toggleSelected: (fingerprint: string, isRange: boolean) => void
   readonly pickLabel: PickLabel
   readonly acknowledge: Acknowledge
-  readonly onFocus: (rowKey: string) => void
 }
 
 interface AlertLineProps {
-  readonly rowKey: string
   readonly line: StableEntry
   readonly group: DisplayGroup
   readonly facts: GroupFacts
@@ -71,7 +69,7 @@ interface AlertLineProps {
 const AlertDetails = lazyPart(async () => (await import('./alert-details.tsx')).AlertDetails)
 
 export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
-  const { rowKey, line, group, facts, isOpen, isSelected, isFocused, layout, addedAt, acknowledgement, actions } = props
+  const { line, group, facts, isOpen, isSelected, isFocused, layout, addedAt, acknowledgement, actions } = props
   const { alert, severity, mutedBy, isRestored, states } = line.entry
   const { fingerprint, labels } = alert
   const opener = useRef<HTMLButtonElement>(null)
@@ -150,7 +148,6 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
           className={`${fit ? columnClasses.cells : card.name} ${card.opener}`}
           aria-expanded={isOpen}
           onClick={toggleOpen}
-          onFocus={() => actions.onFocus(rowKey)}
         >
           {hasName ? (
             <strong>{withBreaks(fit ? withoutMiddle(name) : name)}</strong>

@@ -33,7 +33,7 @@ interface AlertListProps {
   readonly selected: ReadonlySet<string>
   readonly addedAt: AdditionTimes
   readonly layout: LineLayout
-  readonly actions: Omit<ListActions, 'onFocus'>
+  readonly actions: ListActions
   readonly onExpandGroup: (groupId: string) => void
   /** Silences the selected alerts. When none is selected, silences the alert with this fingerprint. */
   readonly onSilence: (fingerprint: string | undefined) => void
@@ -89,7 +89,7 @@ export function AlertList(props: AlertListProps) {
   ])
 
   const lineHeight = { '--line-height': layout.isCompact ? '24px' : undefined } as CSSProperties
-  const stableActions = useStableActions({ ...actions, onFocus: cursor.onFocus })
+  const stableActions = useStableActions(actions)
   return (
     <div className={columnClasses.table} data-fit={fit} style={style}>
       {hasHeadings && <ColumnHeadings columns={columns} />}
@@ -97,8 +97,17 @@ export function AlertList(props: AlertListProps) {
         {virtualizer.getVirtualItems().map(({ index, key, start }) => {
           const row = rows[index]
           if (row === undefined) return null
+          // The header of a single alert is a part of that alert.
+          const isOfLone = row.kind === 'group' && factsOf(row.group).lone !== undefined
+          const takeCursor = (): void => cursor.moveTo(((isOfLone && rows[index + 1]) || row).key)
           return (
-            <div key={key} {...rowProps({ index, start })} className={classes.row}>
+            <div
+              key={key}
+              {...rowProps({ index, start })}
+              className={classes.row}
+              onFocusCapture={takeCursor}
+              onClickCapture={takeCursor}
+            >
               {row.kind === 'group' && (
                 <GroupHeader
                   group={row.group.group}
@@ -113,7 +122,6 @@ export function AlertList(props: AlertListProps) {
               )}
               {row.kind === 'alert' && (
                 <AlertLine
-                  rowKey={row.key}
                   line={row.line}
                   group={row.group.group}
                   facts={factsOf(row.group)}
@@ -167,7 +175,6 @@ function useStableActions(actions: ListActions): ListActions {
     acknowledge: (fingerprints, hasDialog) => latest.current.acknowledge(fingerprints, hasDialog),
     acknowledgeGroup: (group) => latest.current.acknowledgeGroup(group),
     selectGroup: (group, isSelected) => latest.current.selectGroup(group, isSelected),
-    onFocus: (rowKey) => latest.current.onFocus(rowKey),
   }))
   return stable
 }

@@ -1,4 +1,4 @@
-// The cursor is the row that keyboard shortcuts act on. It is the row that received the focus last.
+// The cursor is the row that keyboard shortcuts act on. It is the row that was focused or clicked last.
 
 import { useRef, useState } from 'react'
 import type { Row } from '../view-model/rows.ts'
@@ -8,8 +8,8 @@ interface RowCursor {
   readonly target: string | undefined
   /** Moves the cursor to the next or the previous alert. */
   readonly move: (by: 1 | -1) => void
-  /** Moves the cursor to a row that has received the focus. */
-  readonly onFocus: (rowKey: string) => void
+  /** Moves the cursor to a row that was focused or clicked. */
+  readonly moveTo: (rowKey: string) => void
   /** Fingerprint of the alert at the cursor. */
   readonly currentAlert: () => string | undefined
 }
@@ -29,7 +29,7 @@ export function useRowCursor(rows: readonly Row[], scrollTo: (index: number) => 
       scrollTo(index)
       setTarget(row.key)
     },
-    onFocus: (rowKey) => {
+    moveTo: (rowKey) => {
       current.current = rowKey
       setTarget((target) => (target === rowKey ? target : undefined))
     },

@@ -12,6 +12,7 @@ test.each([
   ],
   // As in a views file, a view without `groupBy` has the groups of the routes.
   ['?byRoute=true', { groupBy: undefined }],
+  ['?search=disk full', { search: 'disk full' }],
   ['?active=false', { states: [] }],
   ['?group=a,b&customGrouping=true', { groupBy: ['a', 'b'] }],
   ['?columns=a,b&hidden=c&compact=true', { columns: ['a', 'b'], hidden: ['c'], density: 'compact' }],

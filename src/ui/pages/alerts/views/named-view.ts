@@ -1,14 +1,14 @@
 // Converts between the state of the Alerts page and a view that has a name. The functions are pure.
 
 import type { WireView } from '../../../../api/tocsin/views-schema.ts'
-import { matchersOf, parseFilters } from '../../../filter/chip.ts'
+import { parseFilters } from '../../../filter/chip.ts'
 import { type AlertsView, alertSortOrders, alertStates, defaultStates } from '../alerts-view.ts'
 
 export function toAlertsView(named: WireView): AlertsView {
-  const { matchers, receiver = '', states, groupBy, order, columns = [], hidden = [], density } = named
+  const { matchers, search = '', receiver = '', states, groupBy, order, columns = [], hidden = [], density } = named
   return {
     chips: parseFilters(matchers),
-    search: '',
+    search,
     receiver,
     states: states === undefined ? defaultStates : new Set(alertStates.filter((state) => states.includes(state))),
     groupBy,
@@ -20,12 +20,13 @@ export function toAlertsView(named: WireView): AlertsView {
   }
 }
 
-/** Returns the view without its default values. Leaves out the search, and matchers with a syntax error. */
+/** Returns the view without its default values. */
 export function toNamedView(name: string, view: AlertsView): WireView {
-  const { chips, receiver, states, groupBy, order, columns, hidden, isCompact } = view
+  const { chips, search, receiver, states, groupBy, order, columns, hidden, isCompact } = view
   return {
     name,
-    matchers: matchersOf(chips).map(String),
+    matchers: chips.map(({ text }) => text),
+    ...(search !== '' && { search }),
     ...(receiver === '' ? {} : { receiver }),
     ...(states.symmetricDifference(defaultStates).size === 0 ? {} : { states: [...states] }),
     ...(groupBy === undefined ? {} : { groupBy }),
@@ -39,7 +40,7 @@ export function toNamedView(name: string, view: AlertsView): WireView {
 /** Returns the first view that shows the same as the page, regardless of which alerts are open. */
 export function findCurrentView(views: readonly WireView[], current: AlertsView): WireView | undefined {
   const key = keyOf(toNamedView('', current))
-  return current.search !== '' ? undefined : views.find((view) => keyOf(view) === key)
+  return views.find((view) => keyOf(view) === key)
 }
 
 /** Whether saving a view would replace one that has its name and shows something else. */
@@ -55,5 +56,6 @@ function keyOf(view: WireView): string {
   const { matchers, receiver = '', states, groupBy, order = 'severity', columns = [], hidden = [], density } = view
   const shownStates = alertStates.filter((state) => states?.includes(state) ?? defaultStates.has(state))
   const isCompact = density === 'compact'
-  return JSON.stringify([matchers.toSorted(), receiver, shownStates, groupBy, order, columns, hidden, isCompact])
+  const filter = [matchers.toSorted(), view.search ?? '', receiver]
+  return JSON.stringify([filter, shownStates, groupBy, order, columns, hidden, isCompact])
 }

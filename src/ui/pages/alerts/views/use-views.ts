@@ -8,7 +8,7 @@ import { useReceiverRecords, useSharedViews } from '../../../api/queries.ts'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'
 import type { SearchParams } from '../../../url-search.ts'
-import { type AlertsView, readAlertsView } from '../alerts-view.ts'
+import { type AlertsView, readAlertsView, writeAlertsView } from '../alerts-view.ts'
 import { type FilterFaults, findFilterFaults } from './filter-faults.ts'
 import { findCurrentView, toAlertsView } from './named-view.ts'
 
@@ -31,6 +31,12 @@ export function useViews(): Views {
 export function useCurrentView(view: AlertsView): WireView | undefined {
   const { shared, own } = useViews()
   return useMemo(() => findCurrentView([...shared, ...own], view), [shared, own, view])
+}
+
+/** Returns the parameters that show a view on a wall display. It then follows later changes of a shared view. */
+export function useWallSearch(view: AlertsView): SearchParams {
+  const shared = findCurrentView(useViews().shared, view)
+  return shared === undefined ? writeAlertsView({ ...view, open: [] }) : { view: [shared.name] }
 }
 
 export interface UrlView {

@@ -26,6 +26,9 @@ export function ViewsDialog({ view, onClose }: ViewsDialogProps) {
   const [conflicts, setConflicts] = useState<readonly WireView[]>([])
   const isKnown = views.some((each) => each.name === name.trim())
 
+  // Without that matcher, the view would show other alerts than were asked for.
+  const hasError = view.chips.some(({ matcher }) => matcher === undefined)
+
   const add = (added: readonly WireView[]): void => settings.views.update((latest) => withViews(latest, added))
   const decide = (imported: WireView, isReplacing: boolean): void => {
     if (isReplacing) add([imported])
@@ -57,11 +60,11 @@ export function ViewsDialog({ view, onClose }: ViewsDialogProps) {
     <Dialog label={t`Views`} onClose={onClose}>
       <form className={classes.form} onSubmit={save}>
         <TextField label={t`Save the filter, the grouping and the order as`} value={name} onChange={setName} />
-        <Button type="submit" variant="primary" disabled={name.trim() === ''}>
+        <Button type="submit" variant="primary" disabled={name.trim() === '' || hasError}>
           {isKnown ? t`Replace` : t`Save`}
         </Button>
       </form>
-      {view.search !== '' && <p>{t`A view saves matchers, but not search terms.`}</p>}
+      {hasError && <p role="alert">{t`Fix or remove the invalid matcher.`}</p>}
       {views.length > 0 && (
         <ul className={classes.views} aria-label={t`Your views`}>
           {views.map((each) => (

@@ -14,7 +14,7 @@ import { useNow } from '../../../components/time/times.tsx'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'
 import type { TimeZone } from '../../../settings/settings.ts'
-import type { DraftErrors } from '../draft.ts'
+import { type DraftErrors, withInputZone } from '../draft.ts'
 import form from '../draft-form.module.css'
 import { choiceId, presets } from '../duration-choice.ts'
 import type { DraftState } from '../use-draft.ts'
@@ -35,7 +35,7 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
   const { draft, validated, change } = draftState
   const zone = useObservable(useServices().settings.timeZone)
   const now = useNow()
-  const { start, duration, inputZone, firstEntered } = draft
+  const { start, duration, inputZone, firstEntered, entered = [] } = draft
   const { end } = validated
   const lastStart = useRef<number>(undefined)
   useEffect(() => {
@@ -61,16 +61,21 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
     change({
       start: moved,
       firstEntered: keepsEnd ? 'end' : 'start',
+      entered: text || entered.includes('end') ? ['start', 'end'] : ['start'],
       ...(text && { duration: { kind: 'until', text } }),
     })
   }
   const moveEnd = (text: string): void =>
-    change({ duration: { kind: 'until', text }, firstEntered: firstEntered ?? 'end' })
+    change({
+      duration: { kind: 'until', text },
+      firstEntered: firstEntered ?? 'end',
+      entered: entered.includes('start') ? ['start', 'end'] : ['end'],
+    })
   const nextDay = duration.kind === 'until' ? dayAfter(duration.text) : undefined
   const isNextDayMeant =
     errors.duration !== undefined &&
     (parseLocalDateTime(nextDay ?? '', inputZone) ?? 0) > Math.max(validated.start, now)
-  const zoneField = <ZoneField value={inputZone} onChange={(inputZone) => change({ inputZone })} />
+  const zoneField = <ZoneField value={inputZone} onChange={(chosen) => change(withInputZone(draft, chosen))} />
   return (
     <div className={classes.times}>
       {hasStart && (

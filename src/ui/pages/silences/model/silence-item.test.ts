@@ -56,6 +56,16 @@ describe('findSilences', () => {
   })
 })
 
+test.each([
+  ['Dan Lee', ['long']],
+  ['lee dan', ['long']],
+  ['Dan L', ['long']],
+  ['dan', ['short']],
+])('with the creators dan and Dan Lee, %s finds %j', (search, ids) => {
+  const items = [silence('short', { createdBy: 'dan' }), silence('long', { createdBy: 'Dan Lee' })].map(toSilenceItem)
+  expect(findSilences(items, { ...query, search }).items.map((item) => item.silence.id)).toEqual(ids)
+})
+
 test('search terms', () => {
   expect(searchTerms(' a="b c"  Disk ')).toEqual(['a="b c"', 'Disk'])
 })

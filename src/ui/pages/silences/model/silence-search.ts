@@ -30,13 +30,14 @@ export function searchSilences<Item extends Searched>(
   search: string,
   alerts: readonly WireAlert[],
 ): SearchResult<Item> {
-  const tests = searchTerms(search)
+  const terms = searchTerms(search)
     .map(parseTerm)
     .filter(({ text }) => text !== '')
-    .map((term) => testsFor(term, all, alerts))
+  const tests = terms.map((term) => ({ term, ...testsFor(term, all, alerts) }))
+  const typed = terms.map(({ text }) => text)
   const found = tests.reduce((rest, { finds }) => rest.filter(finds), all)
   const { meant = [], partial = [] } = Object.groupBy(found, (item) =>
-    tests.every(({ means }) => means(item)) ? 'meant' : 'partial',
+    tests.every(({ term, means }) => means(item) || isWordOfTypedName(term, item.texts, typed)) ? 'meant' : 'partial',
   )
   return { meant, partial }
 }
@@ -92,6 +93,21 @@ function testsFor(
     named.has(item) || covers(item.matchers, term) || item.alternatives.some((set) => covers(set, term))
   const finds: Test = (item) => contains(item) || isNamedOrCovered(item)
   return { finds, means: isNarrowed ? isNamedOrCovered : finds }
+}
+
+/** `Dan Lee` means that creator, although `dan` alone is the whole name of another one. */
+function isWordOfTypedName({ text }: Term, { creator, values }: SilenceTexts, typed: readonly string[]): boolean {
+  return (
+    typed.length > 1 &&
+    [creator, ...values.map(([, value]) => value)].some((name) => {
+      const words = name.split(/[\s,]+/)
+      const others = words.filter((word) => word !== text)
+      return (
+        others.length < words.length &&
+        others.some((word) => typed.some((each) => each !== text && word.startsWith(each)))
+      )
+    })
+  )
 }
 
 /** Looks at `text` first, which is quick and rules out most silences. */

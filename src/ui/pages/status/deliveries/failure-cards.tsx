@@ -127,13 +127,13 @@ interface LetterProps {
 }
 
 function Letter({ letter, shownError, canResend }: LetterProps & { readonly shownError: string }) {
-  const { refusedAt, error, alerts, alertCount, truncatedAlerts } = letter
+  const { refusedAt, error, alerts, alertCount, truncatedAlerts, obstacle, resendingSince } = letter
   const isAdmin = useIdentity()?.role === 'admin'
   const listed = alerts.length
   const others = alertCount - listed
   const count = others > 0 && listed > 0 ? t`First ${listed} of ${alertCount} alerts` : alertCountText(alertCount)
   // The status is the one at the failure. An alert that fired then may have ended since, so "firing" is not shown.
-  const isResolved = others === 0 && alerts.every(({ status }) => status === 'resolved')
+  const isResolved = obstacle === 'resolved' || (others === 0 && alerts.every(({ status }) => status === 'resolved'))
   return (
     <AlertsRow
       alerts={alerts.map(({ labels, status }) => ({ labels, note: status === 'resolved' && t`resolved` }))}
@@ -142,14 +142,23 @@ function Letter({ letter, shownError, canResend }: LetterProps & { readonly show
       aside={
         <>
           <span className="quiet">
-            <Trans>
-              failed <Age at={refusedAt} /> ago
-            </Trans>
+            {resendingSince === undefined ? (
+              <Trans>
+                failed <Age at={refusedAt} /> ago
+              </Trans>
+            ) : (
+              <Trans>
+                resent <Age at={resendingSince} /> ago, no response yet
+              </Trans>
+            )}
           </span>{' '}
-          {isAdmin && <Actions letter={letter} canResend={canResend} />}
+          {isAdmin && <Actions letter={letter} canResend={canResend && obstacle === undefined} />}
         </>
       }
     >
+      {obstacle === 'resolved' && (
+        <p className="quiet">{t`It cannot be sent again: its alerts have resolved, and the integration has no send_resolved.`}</p>
+      )}
       {others > 0 && <p className="quiet">{t`Other alerts: ${others}`}</p>}
       {truncatedAlerts > 0 && <p>{t`Alerts that did not fit and will not be resent: ${truncatedAlerts}`}</p>}
       {error !== shownError && <p>{error.slice(0, -shownError.length).replace(/: $/, '')}</p>}
@@ -157,10 +166,10 @@ function Letter({ letter, shownError, canResend }: LetterProps & { readonly show
   )
 }
 
-function Actions({ letter: { id, receiver }, canResend }: LetterProps) {
+function Actions({ letter: { id, receiver, resendingSince }, canResend }: LetterProps) {
   const { client, queries, toasts } = useServices()
-  const { mutate, isPending } = useMutation({
-    mutationFn: (action: () => Promise<void>) => action(),
+  const { mutate, isPending, variables } = useMutation({
+    mutationFn: (action: 'resend' | 'discard'): Promise<void> => (action === 'resend' ? resend() : discard()),
     onError: ({ message }) => toasts.failed(message),
     onSettled: () => queries.invalidateQueries({ queryKey: ['dead-letters' satisfies QueryName] }),
   })
@@ -170,10 +179,15 @@ function Actions({ letter: { id, receiver }, canResend }: LetterProps) {
     else toasts.failed(t`Not sent: ${error}`)
   }
   const discard = (): Promise<void> => client.request(`${path}?${new URLSearchParams({ id })}`, { method: 'DELETE' })
+  const isSending = resendingSince !== undefined || (isPending && variables === 'resend')
   return (
     <span className={classes.letterActions}>
-      {canResend && <Button variant="text" disabled={isPending} onClick={() => mutate(resend)}>{t`Send again`}</Button>}
-      <Button variant="text" disabled={isPending} onClick={() => mutate(discard)}>{t`Discard`}</Button>
+      {canResend && (
+        <Button variant="text" disabled={isPending || isSending} onClick={() => mutate('resend')}>
+          {isSending ? t`Sending…` : t`Send again`}
+        </Button>
+      )}
+      <Button variant="text" disabled={isPending} onClick={() => mutate('discard')}>{t`Discard`}</Button>
     </span>
   )
 }

@@ -5,7 +5,7 @@ import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import type { WireReceiverTest, WireTestAttempt } from '../../../../features/receiver-test/schema.ts'
 import { integrationLabel, integrationName } from '../../../../model/integration-name.ts'
-import { parseMatchers } from '../../../../model/matchers/matcher-parser.ts'
+import { readTypedMatchers } from '../../../../model/matchers/typed-matchers.ts'
 import { WebhookHint } from '../../../alerts/webhook-hint.tsx'
 import { Button } from '../../../components/button/button.tsx'
 import { DialogForm } from '../../../components/dialog/dialog-form.tsx'
@@ -75,7 +75,7 @@ function ReceiverTestDialog({ receiver, integration, onClose }: TestTarget & { r
 }
 
 function parseLabels(text: string): Record<string, string> {
-  const matchers = parseMatchers(text, 'fallback')
+  const matchers = readTypedMatchers(text)
   if (matchers.some(({ type }) => type !== '=')) throw new Error(t`Write each label as name="value".`)
   return Object.fromEntries(matchers.map(({ name, value }) => [name, value]))
 }

@@ -13,7 +13,7 @@ const maxInnerWords = 5
 const minInnerLength = 3
 
 /** Each way to divide the words of a search takes a query. */
-const maxWays = 12
+const maxWays = 4
 
 /**
  * Returns a query that finds all alerts that the matchers accept, and perhaps others. Returns undefined if there is no
@@ -58,13 +58,15 @@ export function placeWords(
   for (const [index, word] of words.entries()) {
     const choices = [word, ...(index < maxInnerWords ? findLongerWords(database, word) : [])]
     const query = `(${choices.map(prefixQuery).join(' OR ')})`
-    const has = (place: 'entry' | 'alert'): boolean =>
-      words.length === 1 ||
-      database.prepare(`SELECT 1 FROM ${place}_text WHERE ${place}_text MATCH ? LIMIT 1`).get(query) !== undefined
-    const places = (['entry', 'alert'] as const).filter(has)
+    const withWord = (way: WordPlaces, place: 'entry' | 'alert'): readonly WordPlaces[] => {
+      const queries = [...way[place], query]
+      const sql = `SELECT 1 FROM ${place}_text WHERE ${place}_text MATCH ? LIMIT 1`
+      return database.prepare(sql).get(queries.join(' AND ')) ? [{ ...way, [place]: queries }] : []
+    }
     ways = ways
       .flatMap((way) => [
-        ...places.map((place) => ({ ...way, [place]: [...way[place], query] })),
+        ...withWord(way, 'entry'),
+        ...withWord(way, 'alert'),
         ...(isEvent(word.toLowerCase()) ? [{ ...way, event: [...way.event, word.toLowerCase()] }] : []),
       ])
       .sort((one, other) => strayWords(one) - strayWords(other))

@@ -283,3 +283,21 @@ test('the write-ahead log does not grow from start to start if each process is k
     }
   }
 })
+
+test('a word finds escalations and inhibitions', () => {
+  using database = withStory()
+  const alerts = [{ fingerprint: disk.fingerprint }]
+  const groupKey = '{}:{}:{tocsin_escalated_from="team", tocsin_step="lead"}'
+  const entries = [
+    { id: 7, at: at(7), kind: 'notification sent', groupKey, receiver: 'lead', alerts },
+    { id: 8, at: at(8), kind: 'alerts suppressed', receiver: 'team', alerts, details: { reason: 'inhibited', by: [] } },
+  ] as const
+  database.write({ entries, repetitions: [] })
+  const find = (text: string) => database.search({ text, limit: 10 }).entries.map(({ id }) => id)
+  expect(['DiskFull escalated', 'DiskFull lead', 'inhibited DiskFull', 'CpuHigh inhibited'].map(find)).toEqual([
+    [7],
+    [7],
+    [8],
+    [],
+  ])
+})

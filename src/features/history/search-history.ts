@@ -182,6 +182,8 @@ export function receiverCondition(receiver: string, mayBeRota = false): Conditio
   return mayBeRota ? either(own, { sql, values: [end, end] }) : own
 }
 
+const isOfStep = "(SELECT instr(text, ':{tocsin_escalated_from=') FROM group_keys WHERE id = e.group_key) > 0"
+
 /** The words with which a line of the history says what has happened. No index has them. */
 const eventWords: ReadonlyMap<string, string> = new Map([
   ['fired', "e.kind = 'alert firing'"],
@@ -189,7 +191,7 @@ const eventWords: ReadonlyMap<string, string> = new Map([
   ['notified', "e.kind = 'notification sent'"],
   ['failed', "e.kind LIKE '% failed'"],
   ['acknowledged', "e.kind = 'alert acknowledged'"],
-  ['escalated', "e.kind = 'escalation requested' OR e.details ->> 'escalatedFrom' IS NOT NULL"],
+  ['escalated', `e.kind = 'escalation requested' OR e.kind = 'notification sent' AND ${isOfStep}`],
   ['silenced', "e.kind = 'silence created' OR e.details ->> 'reason' = 'silenced'"],
   ['inhibited', "e.details ->> 'reason' = 'inhibited'"],
   ['muted', "e.details ->> 'reason' IN ('muted', 'inactive')"],
@@ -311,14 +313,20 @@ function sourceWithWords(database: Database.Database, ways: readonly WordPlaces[
   const idRange = database.prepare<(string | number)[], { first: number; last: number }>(
     'SELECT min(id) AS first, max(id) AS last FROM entries e WHERE (e.at, e.id) < (?, ?) AND (e.at, e.id) >= (?, ?)',
   )
-  const entries = ways.flatMap(({ entry }) => (entry.length > 0 ? rowsWith('entry_text', entry) : []))
-  const alerts = ways.flatMap(({ entry, alert }) => (entry.length > 0 ? [] : rowsWith('alert_text', alert)))
-  const isFrequent = alerts.some(
-    ({ sql, values }) => database.prepare(`${sql} LIMIT ?`).all(...values, 1001).length > 1000,
+  const isFrequentIn = ({ sql, values }: Condition): boolean =>
+    database.prepare(`${sql} LIMIT ?`).all(...values, 1001).length > 1000
+  // Where both indexes have words, the labels lead to fewer entries, unless many alerts have them.
+  const { byAlert = [], byEntry = [] } = Object.groupBy(ways, ({ entry, alert }) =>
+    alert.length > 0 && (entry.length === 0 || !isFrequentIn(rowsWith('alert_text', alert))) ? 'byAlert' : 'byEntry',
   )
+  const entries = byEntry.map(({ entry }) => rowsWith('entry_text', entry))
+  const alerts = byAlert.map(({ alert }) => rowsWith('alert_text', alert))
+  const isFrequent = alerts.some(isFrequentIn)
+  const isComplete = ways.every(({ entry, alert, event }) => event.length === 0 && entry.length * alert.length === 0)
+  if (isFrequent && !isComplete) return allEntries
   return {
     ...allEntries,
-    isComplete: ways.every(({ entry, alert, event }) => event.length === 0 && entry.length * alert.length === 0),
+    isComplete,
     // With a frequent word, a few entries fill the page.
     entriesPerStep: isFrequent ? entriesPerStep : entriesPerTextStep,
     inStep({ before, end = { at: Number.NEGATIVE_INFINITY, id: 0 } }) {

@@ -18,6 +18,11 @@ export interface Notice {
   readonly annotations: Readonly<Record<string, string>>
   /** What the alert links to below the external URL, such as `/#/silences`. */
   readonly path?: string
+  /**
+   * What it is about, such as the fingerprints of alerts. It replaces the undelivered notices to its receiver that have
+   * one of these too. Otherwise, "restarting pg-1" could arrive after "do not restart pg-1" when an outage ends.
+   */
+  readonly topics?: readonly string[]
 }
 
 /**
@@ -25,6 +30,9 @@ export interface Notice {
  * same.
  */
 export type SendNotice = (notice: Notice) => Promise<void>
+
+/** The name of the notice that someone has acknowledged alerts. */
+export const acknowledgedName = 'AlertAcknowledged'
 
 /** The name of the first alert of a digest, which summarizes the others. */
 export const digestName = 'TocsinDigest'
@@ -35,4 +43,20 @@ export const noticeLabel = 'tocsin_notice'
 /** Whether an alert of a digest is a notice, and therefore not in the alert store. */
 export function isNoticeAlert({ labels }: Alert): boolean {
   return labels.has(noticeLabel)
+}
+
+const maxQuotes = 10
+
+/** Adds the summaries of those replaced notices to the description that have further topics, so that none is lost. */
+export function withQuotes(
+  notice: Notice,
+  replaced: readonly { readonly alert: Alert; readonly topics?: readonly string[] | undefined }[],
+): Notice {
+  const own = new Set(notice.topics)
+  const quotes = replaced
+    .filter(({ topics }) => !own.isSupersetOf(new Set(topics)))
+    .map(({ alert }) => `Before that: ${alert.annotations.get('summary')}`)
+  if (quotes.length === 0) return notice
+  const description = [notice.annotations.description ?? [], quotes.slice(-maxQuotes)].flat().join('\n')
+  return { ...notice, annotations: { ...notice.annotations, description } }
 }

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import type { AcknowledgementInput } from '../../alerting/acknowledgements/acknowledgement-store.ts'
 import type { Alert } from '../../model/alert.ts'
 import { alertNameLabel, type LabelSet } from '../../model/labels/label-set.ts'
-import type { Notice } from '../../model/notice.ts'
+import { acknowledgedName, type Notice } from '../../model/notice.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 
 /** How many alerts a notice names. */
@@ -28,6 +28,7 @@ export function acknowledgementNotices(
         input,
       ),
       path: '/#/alerts',
+      topics: own.map(({ labels }) => labels.fingerprint),
     }),
   )
 }
@@ -40,7 +41,7 @@ function describe(
   const subject = alerts.length === 1 ? names : `${alerts.length} alerts (${names})`
   const until = endsAt === undefined ? '' : ` until ${timestampOf(endsAt).text}`
   return {
-    labels: { alertname: 'AlertAcknowledged', acknowledged_alert: names, acknowledged_by: createdBy },
+    labels: { alertname: acknowledgedName, acknowledged_alert: names, acknowledged_by: createdBy },
     annotations: {
       summary: `${createdBy} acknowledged ${subject}${until}${comment === '' ? '' : `: ${comment}`}`,
       description: alerts.slice(0, maxListed).join('\n'),

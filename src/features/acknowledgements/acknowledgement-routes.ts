@@ -97,10 +97,10 @@ export function acknowledgementRoutes(
         if (outside !== undefined) return outside
         const { createdBy, comment } = input.value
         // A request that is repeated after a lost response finds its own acknowledgement, which is no conflict.
-        const { changed, kept } = divide(
-          firing,
-          (stored) =>
-            stored.createdAt > basedOn && (stored.createdBy !== createdBy || !['', comment].includes(stored.comment)),
+        const { changed, kept } = divide(firing, (stored) =>
+          stored.createdBy === createdBy
+            ? stored.createdAt > basedOn && !['', comment].includes(stored.comment)
+            : stored.createdAt > basedOn || body.keepOthers === true,
         )
         const added = changed.filter(({ labels }) => store.find(labels.fingerprint) === undefined).length
         const noRoom = capacity?.refusesToEnter(

@@ -1,6 +1,7 @@
 // Who learns that someone has acknowledged an alert.
 
 import { firingMessage } from '../../alerting/delivery/delivery-status.ts'
+import { keepsIncidents } from '../../integrations/registry.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Services } from '../feature.ts'
 
@@ -14,7 +15,10 @@ export function receiversToNotify({
 }: Pick<Services, 'clock' | 'coordinator'>): (labels: LabelSet) => readonly string[] {
   const { current, escalator, rotas } = coordinator
   const now = clock.now()
-  const interested = current.config.receivers.filter(({ sendAcknowledged }) => sendAcknowledged)
+  // The integrations that keep incidents get no such notice.
+  const interested = current.config.receivers.filter(
+    ({ sendAcknowledged, integrations }) => sendAcknowledged && integrations.some(({ name }) => !keepsIncidents(name)),
+  )
   const recipientsOf = coordinator.recipientsAt(now)
   return (labels) => {
     if (interested.length === 0) return []

@@ -14,7 +14,7 @@ export const WireAcknowledgement = w.component('Acknowledgement', 'Says that som
   createdAt: w.text,
   endsAt: w.optional(w.time, 'Absent if it lasts until the alert resolves.'),
   group: w.optional(w.boolean, 'Present if the alerts that join its group are acknowledged too.'),
-  kept: w.optional(w.boolean, 'Present in the response to a change that has left it alone, because it is newer than the time in `X-Tocsin-Based-On`.'),
+  kept: w.optional(w.boolean, 'Present in the response to a change that has left it alone, because of `keepOthers`, or because it is newer than the time in `X-Tocsin-Based-On`.'),
 })
 export type WireAcknowledgement = w.Json<typeof WireAcknowledgement>
 
@@ -29,6 +29,7 @@ export const WirePostableAcknowledgement = w.component('PostableAcknowledgement'
     'When repeats resume, even if the alert is still firing. By default, after `acknowledgement_defaults.duration`, or never.',
   ),
   group: w.optional(w.boolean, 'Whether it also covers the other alerts of their groups, and those that join until `endsAt`, unless they are more severe. Needs `endsAt`.'),
+  keepOthers: w.optional(w.boolean, 'Whether to leave the acknowledgements of other people alone. By default, they are replaced.'),
 })
 export type WirePostableAcknowledgement = w.Json<typeof WirePostableAcknowledgement>
 

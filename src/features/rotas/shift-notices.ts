@@ -126,6 +126,7 @@ function noticeOf(
       starts_at: timestampOf(startsAt).text,
     },
     path: '/#/on-call',
+    topics: [`shift/${rota}/${member}/${startsAt}`],
   }
 }
 

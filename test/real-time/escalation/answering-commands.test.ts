@@ -26,8 +26,15 @@ test('`ack` and `escalate` say what has really happened', { timeout: 60_000 }, a
   await sink.waitFor(() => true)
 
   expect((await run('ack DiskFull -a day -c cleaning')).stderr).toBe('')
-  expect((await run('ack DiskFull -a night')).stderr).toBe(
-    'You have taken over DiskFull from day, whose note was: cleaning\n',
+  expect((await run('ack DiskFull -a day -c still-cleaning')).stderr).toBe('')
+  expect(await run('ack DiskFull -a night -c mine')).toMatchObject({
+    code: 0,
+    stdout: expect.not.stringContaining('mine'),
+    stderr:
+      'DiskFull stays acknowledged by day, whose note is: still-cleaning\nTo replace these acknowledgements, add --take-over.\n',
+  })
+  expect((await run('ack DiskFull -a night --take-over')).stderr).toBe(
+    'You have taken over DiskFull from day, whose note was: still-cleaning\n',
   )
 
   expect(await run('escalate DiskFull --to=second')).toMatchObject({ code: 0, stderr: '' })

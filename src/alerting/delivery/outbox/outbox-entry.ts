@@ -36,6 +36,8 @@ export interface OutboxEntry {
    * versions of Tocsin.
    */
   readonly source?: Source | undefined
+  /** See `Notice.topics`. */
+  readonly topics?: readonly string[] | undefined
 }
 
 interface Source {
@@ -54,9 +56,9 @@ interface Circumstances {
 
 /** Returns the only entry of a notice. */
 export function noticeEntry(notice: Notice, circumstances: Circumstances): OutboxEntry {
-  const { id, receiver } = notice
+  const { id, receiver, topics } = notice
   const groupKey = `notice:${LabelSet.fromRecord({ id, receiver })}`
-  return { envelope: { groupKey, receiver, dueAt: circumstances.now }, alert: alertOf(notice, circumstances) }
+  return { envelope: { groupKey, receiver, dueAt: circumstances.now }, alert: alertOf(notice, circumstances), topics }
 }
 
 /**
@@ -144,6 +146,7 @@ interface StoredEntry extends Envelope {
   readonly endsAt: string
   readonly url: string
   readonly origin?: Source | undefined
+  readonly topics?: readonly string[] | undefined
 }
 
 export const outboxFormat: Required<RecordFormat<OutboxEntry>> = {
@@ -151,9 +154,10 @@ export const outboxFormat: Required<RecordFormat<OutboxEntry>> = {
   // Tombstones are kept only briefly, because every alert of every digest leaves a tombstone. If a deleted notice comes
   // back later, the notification log prevents it from being sent twice.
   tombstoneAge: hour,
-  encode: ({ envelope, alert, source }): StoredEntry => ({
+  encode: ({ envelope, alert, source, topics }): StoredEntry => ({
     ...envelope,
     origin: source,
+    topics,
     labels: alert.labels.toJSON(),
     annotations: alert.annotations.toJSON(),
     startsAt: alert.startsAt.text,
@@ -162,7 +166,7 @@ export const outboxFormat: Required<RecordFormat<OutboxEntry>> = {
   }),
   decode(json) {
     const stored = json as StoredEntry // The fields are checked below.
-    const { groupKey, receiver, dueAt, digestOf, labels, annotations, url, origin } = stored
+    const { groupKey, receiver, dueAt, digestOf, labels, annotations, url, origin, topics } = stored
     const texts = [groupKey, receiver, url, ...Object.values(labels), ...Object.values(annotations)]
     const startsAt = parseTimestamp(stored.startsAt)
     const endsAt = parseTimestamp(stored.endsAt)
@@ -170,6 +174,7 @@ export const outboxFormat: Required<RecordFormat<OutboxEntry>> = {
     return {
       envelope: { groupKey, receiver, dueAt, digestOf: digestOf ?? undefined },
       source: typeof origin?.groupKey === 'string' ? origin : undefined,
+      ...(Array.isArray(topics) && { topics }),
       alert: withMarksOfAnnotations({
         labels: LabelSet.fromRecord(labels),
         annotations: LabelSet.fromRecord(annotations),

@@ -7,7 +7,7 @@ import { directPath } from '../../../model/delivery-path.ts'
 import type { EventOf } from '../../../model/events/event.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import { retryInterval } from '../../../model/longest-waits.ts'
-import type { Notice } from '../../../model/notice.ts'
+import { type Notice, withQuotes } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
@@ -82,13 +82,15 @@ export class Outbox {
    * notice is still sent.
    */
   async send(notice: Notice): Promise<void> {
-    const { clock, bus, delivery, externalURL } = this.#options
+    const { clock, bus, delivery, externalURL, queue } = this.#options
     const now = clock.now()
-    const { envelope, alert } = noticeEntry(notice, { now, externalURL: externalURL() })
+    const replaced = queue.about(notice)
+    const entry = noticeEntry(withQuotes(notice, replaced), { now, externalURL: externalURL() })
+    const { envelope, alert } = entry
     const [own] = delivery.destinationsOf(noticeNotification(envelope, alert, { now, flush: 0 }))
-    if (this.#options.queue.get(envelope.groupKey) || own?.targets.some(({ last }) => last !== undefined)) return
+    if (queue.get(envelope.groupKey) || own?.targets.some(({ last }) => last !== undefined)) return
     bus.emit({ type: 'notice queued', groupKey: envelope.groupKey, receiver: envelope.receiver, alert })
-    await this.#options.queue.add([{ envelope, alert }])
+    await Promise.all([queue.add([entry]), queue.remove(replaced)])
   }
 
   /** Returns the time of a digest's next attempt. A time in the past means that the attempt is under way. */

@@ -3,6 +3,7 @@
 import { hash } from 'node:crypto'
 import type { Alert } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
+import type { Notice } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
 import type { RecordCollection, RecordWrite } from '../../../platform/records/record-collection.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
@@ -61,6 +62,16 @@ export class QueuedNotices {
 
   get(groupKey: string): QueuedNotice | undefined {
     return this.#notices.get(groupKey)
+  }
+
+  /** Returns the entries of the notices to a receiver that have one of its topics. */
+  about({ receiver, topics = [] }: Pick<Notice, 'receiver' | 'topics'>): readonly QueuedEntry[] {
+    const wanted = new Set(topics)
+    const notices = wanted.size === 0 ? [] : [...this.#notices.values()]
+    return notices
+      .filter(({ envelope }) => envelope.receiver === receiver && envelope.digestOf === undefined)
+      .flatMap(({ entries }) => [...entries.values()].flat())
+      .filter((entry) => entry.topics?.some((topic) => wanted.has(topic)))
   }
 
   /**

@@ -2,9 +2,12 @@
 // replaces the integrations, but the delivery loops continue.
 
 import type { AttemptResult, Integration } from '../../../integrations/integration.ts'
+import { keepsIncidents } from '../../../integrations/registry.ts'
 import { defaultLimit } from '../../../integrations/service.ts'
 import { isIndirect } from '../../../model/delivery-path.ts'
 import { type IntegrationRef, integrationName, isSameIntegration } from '../../../model/integration-name.ts'
+import { alertNameLabel } from '../../../model/labels/label-set.ts'
+import { acknowledgedName } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import { type Timer, withTimeout } from '../../../platform/event-loop/clock.ts'
@@ -277,8 +280,11 @@ export class DeliveryLoops implements DeliveryLayer {
    * Returns the senders of the notification's receiver. A digest goes only to the integration that it was held for,
    * unless a fallback stands in.
    */
-  #sendersFor({ receiver, digestOf }: Notification): readonly Sender[] {
+  #sendersFor({ receiver, digestOf, path, groupLabels }: Notification): readonly Sender[] {
     const senders = this.#senders.get(receiver) ?? []
+    // A notice never resolves, so this one would stay open as a second incident beside the one that it is about.
+    if (path.kind === 'notice' && groupLabels.get(alertNameLabel) === acknowledgedName)
+      return senders.filter(({ ref }) => !keepsIncidents(ref.name))
     return digestOf?.receiver === receiver ? senders.filter(({ ref }) => isSameIntegration(ref, digestOf)) : senders
   }
 

@@ -42,6 +42,7 @@ const add = defineCommand({
     group: toggle({
       help: 'Also cover alerts that join the same groups, unless the new alerts are more severe. Requires an end time.',
     }),
+    'take-over': toggle({ help: "Also replace other people's acknowledgements and notes. By default, they are kept." }),
   },
   run: async ({ flags, operands, io }) => {
     if (operands.length === 0) io.stderr('Did you mean `tocsin ack query`?\n')
@@ -56,6 +57,7 @@ const add = defineCommand({
       comment: flags.comment,
       endsAt,
       group: flags.group || undefined,
+      keepOthers: !flags['take-over'],
     }
     const selected = await findFingerprints(api, selection)
     // A busy server refuses GET requests first. That must not keep anyone from acknowledging.
@@ -69,7 +71,7 @@ const add = defineCommand({
       throw error
     }
     print(made, { flags, io })
-    for (const line of takeovers(before, made)) printRemark(io, singleLine(line))
+    for (const line of [...takeovers(before, made), ...keptLines(made)]) printRemark(io, singleLine(line))
     return 0
   },
 })
@@ -114,6 +116,17 @@ function takeovers(before: readonly WireAcknowledgement[], made: readonly WireAc
         `You have taken over ${alertname} from ${createdBy}${comment && `, whose note was: ${comment}`}`,
     ),
   )
+}
+
+/** Says whose acknowledgements were left alone, because the user's own note is not on these alerts. */
+function keptLines(acknowledgements: readonly WireAcknowledgement[]): ReadonlySet<string> {
+  const lines = acknowledgements
+    .filter(({ kept }) => kept)
+    .map(
+      ({ labels: { alertname = 'An alert' }, createdBy, comment }) =>
+        `${alertname} stays acknowledged by ${createdBy}${comment && `, whose note is: ${comment}`}`,
+    )
+  return new Set(lines.length === 0 ? [] : [...lines, 'To replace these acknowledgements, add --take-over.'])
 }
 
 function* inBatches(fingerprints: readonly string[]): Generator<readonly string[]> {

@@ -151,7 +151,7 @@ export interface ResultSources {
     readonly quarantinedFiles: readonly { readonly path: string; readonly at: Instant; readonly bytes: number }[]
     /** The URL with which links in notifications begin, if --web.external-url is not set. */
     readonly defaultExternalURL?: string
-    /** Whether the server has started without any alert. */
+    /** Whether the server has started without any firing alert. */
     readonly hasStartedEmpty?: boolean
   }
 }

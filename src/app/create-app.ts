@@ -23,6 +23,7 @@ import { Membership } from '../cluster/membership.ts'
 import { features } from '../features/feature-list.ts'
 import { InstalledFeatures } from '../features/installed-features.ts'
 import { sendStoredMails } from '../integrations/send-stored-mails.ts'
+import { isResolvedAt } from '../model/alert.ts'
 import { EventBus } from '../model/events/event-bus.ts'
 import { type Duration, second } from '../model/time/instant.ts'
 import { reportBug } from '../platform/bug-reports.ts'
@@ -141,7 +142,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const http = httpMetrics()
   const views = new ViewsFile(options.web.viewsFile, (err) => logger.error('The views file is invalid', { err }))
   const refusals = opened.use(new RefusalWatch({ clock, bus, onGap: () => void coordinator.unconfirmed.rejected() }))
-  const hasStartedEmpty = alerts.size === 0
+  const hasStartedEmpty = Iterator.from(alerts.all()).every((alert) => isResolvedAt(alert, startedAt))
   const api: ApiDeps = {
     refusals,
     ...apiSources({ ...parts, lastResults, hasLogins: web.hasLogins }),

@@ -8,6 +8,10 @@ test.each([
   ['?a', { a: [''] }],
   // A URL that a Go template has escaped with the function urlquery.
   ['?filter=%7Bsummary%3D%22a+b%2Bc%22%7D', { filter: ['{summary="a b+c"}'] }],
+  ['?filter=%7Ba%3D~%22b+c%22%2C+d%3D%22e.+f%22%7D', { filter: ['{a=~"b c", d="e. f"}'] }],
+  // URLs that a person has escaped.
+  ['?filter=%7Ba%3D~%22web.+%22%2Cb%3D~%22.+x%5B0-9%5D+%22%7D', { filter: ['{a=~"web.+",b=~".+x[0-9]+"}'] }],
+  ['?filter=%7Ba%3D~%22[0-9]+:80%22%7D', { filter: ['{a=~"[0-9]+:80"}'] }],
   // URLs with unescaped braces, as a person writes them.
   ['?filter={path=~"a.+b"}', { filter: ['{path=~"a.+b"}'] }],
   ['?filter={path=~%22a.+b%22}', { filter: ['{path=~"a.+b"}'] }],

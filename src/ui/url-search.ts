@@ -30,15 +30,16 @@ export function formatUrlSearch(params: Readonly<Record<string, unknown>>): stri
 }
 
 /**
- * Programs, such as the urlquery function of Go's templates, escape braces and equals signs, and write a space as `+`.
- * They leave `~` alone. A text with another unescaped sign of a matcher was at least partly written by a person. There,
- * `+` is a plus sign, for example of a regular expression, unless it stands between two matchers.
+ * Programs, such as the urlquery function of Go's templates, escape all signs of a matcher except `~`, and write a
+ * space as `+`. A text with such a sign unescaped was at least partly written by a person. There, `+` is a plus sign,
+ * for example of a regular expression, unless it stands between two matchers.
  */
 function decode(text: string): string {
-  const isHandwritten = /[{}=!]/.test(text)
+  const isHandwritten = /[{}=!]|~.*[\]\\]/.test(text)
   const spaced = isHandwritten
     ? text.replace(/(?<=[{,]|%2C)\+(?=\w+(?:[=!]|%3D|%21))/gi, ' ')
-    : text.replaceAll('+', ' ')
+    : // People who escape a link by hand leave the plus of `web.+` alone.
+      text.replace(/~(?:%22|").*?(?:%22|")/g, (pattern) => pattern.replace(patternPlus, '%2B')).replaceAll('+', ' ')
   try {
     return decodeURIComponent(spaced)
   } catch {
@@ -46,6 +47,9 @@ function decode(text: string): string {
     return spaced
   }
 }
+
+/** A plus after an unescaped dot, or at the end of a pattern, where no one means a space. */
+const patternPlus = /(?<=(?<!%5C)\.)\+|\+(?=%22|")/gi
 
 function encode(text: string): string {
   return encodeURIComponent(text.toWellFormed())

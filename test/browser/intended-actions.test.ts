@@ -137,6 +137,16 @@ test('another time zone moves only the times that were typed', async () => {
   expect(await page.getByLabel('End', { exact: true }).inputValue()).toBe('2099-01-10T22:00')
 })
 
+test('an end that follows from a typed start keeps its distance in another time zone', async () => {
+  await using opened = await fixture.open('/silences/new?filter={alertname="Lag"}', phone)
+  const { page } = opened
+  await page.getByText('Later', { exact: true }).click()
+  await page.getByLabel('Start time').fill('2099-01-12T22:00')
+  await page.getByText('Custom end', { exact: true }).click()
+  await page.getByLabel('Time zone').selectOption('Asia/Tokyo')
+  expect(await page.getByLabel('End', { exact: true }).inputValue()).toBe('2099-01-12T23:00')
+})
+
 test('an abandoned edit comes back with Back, but not with another click on Edit', async () => {
   const { id } = await addSilence()
   await using opened = await fixture.open(`/silences/${id}`)

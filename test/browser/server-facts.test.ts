@@ -104,12 +104,19 @@ test('a dead letter offers a resend only if that can work, and shows one that ha
 test('the wall names the namespaces of a group, and the matrix has a total and marks critical cells', async () => {
   await fixture.fire(
     ...['shop', 'shop', 'auth', 'mail', 'search', 'web'].map((namespace, n) => ({
-      labels: { alertname: 'VolumeFull', severity: 'critical', namespace, instance: `node-${n}`, job: 'kubelet' },
+      labels: {
+        alertname: 'VolumeFull',
+        severity: 'critical',
+        namespace,
+        cluster: n ? 'prod' : 'test',
+        instance: `node-${n}`,
+        job: 'kubelet',
+      },
     })),
     { labels: { alertname: 'Slow', severity: 'warning', instance: 'node-1', job: 'kubelet' } },
   )
   await using wall = await fixture.open('/wall?filter={job="kubelet"}')
-  await wall.page.getByText('6 × VolumeFull shop, auth, mail, +2').waitFor()
+  await wall.page.getByText('6 × VolumeFull shop, auth, mail, +2 · prod, test').waitFor()
   for (const colorScheme of ['light', 'dark'] as const) {
     await using matrix = await fixture.open('/matrix?filter={job="kubelet"}', { colorScheme })
     await matrix.page.getByText('7 alerts: 6 critical, 1 warning').waitFor()

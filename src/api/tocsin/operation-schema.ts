@@ -29,7 +29,7 @@ export type WireStorageState = w.Json<typeof WireStorageState>
 export const WireOperation = w.component('Operation', 'The response of GET /api/tocsin/v1/operation: the state of the configuration, the cluster and the storage.', {
   now: w.about(w.time, "The server's time."),
   startedAt: w.text,
-  awaitsAlertsUntil: w.optional(w.time, 'Present for two minutes after a start without stored alerts: until when clients may not have sent their alerts yet.'),
+  awaitsAlertsUntil: w.optional(w.time, 'Present for two minutes after a start without stored alerts that fire: until when clients may not have sent their alerts yet.'),
   clockDifference: w.optional(
     w.number,
     "The minimum difference between the clocks of this server and of a client, in seconds. Present if, in the last ten minutes, a client has posted alerts that it regards as firing, but that had already ended according to this server's clock.",

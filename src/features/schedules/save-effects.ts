@@ -19,10 +19,15 @@ export function endedOccurrences(
   return next.some(isRunning) ? [] : running
 }
 
-/** Returns the skips of coming occurrences that are gone, unless the saved version has as many at other times. */
+/** Returns the skips of coming occurrences that are gone. A new skip is the nearest old one, which has moved. */
 export function droppedSkips(before: WireSchedule, saved: WireSchedule, now: Instant): readonly WireOccurrence[] {
-  const onlyIn = ({ skipped = [] }: WireSchedule, other: WireSchedule): readonly WireOccurrence[] =>
+  const onlyIn = ({ skipped = [] }: WireSchedule, other: WireSchedule): WireOccurrence[] =>
     skipped.filter(({ startsAt }) => !other.skipped?.some((each) => each.startsAt === startsAt))
-  const gone = onlyIn(before, saved).filter(({ startsAt }) => Date.parse(startsAt) > now)
-  return gone.length > onlyIn(saved, before).length ? gone : []
+  const startOf = ({ startsAt }: WirePeriod): Instant => Date.parse(startsAt)
+  const gone = onlyIn(before, saved)
+  for (const added of onlyIn(saved, before)) {
+    const distances = gone.map((each) => Math.abs(startOf(each) - startOf(added)))
+    gone.splice(distances.indexOf(Math.min(...distances)), 1)
+  }
+  return gone.filter((each) => startOf(each) > now)
 }

@@ -49,7 +49,8 @@ export interface WordRules {
 /**
  * Reads a text such as `job=node, team=db`, `job=node and team=db`, `DiskFull instance="db-1"`, `up{job="node"}`, or a
  * list with a label on each line. Quotes of any kind keep a value whole.
- * @param rules without them, words at the beginning are the name of an alert, and later ones belong to a value
+ * @param rules for a text without braces. Without them, words at the beginning are the name of an alert, and later ones
+ * belong to a value
  * @throws MatcherSyntaxError
  */
 export function readTypedMatchers(typed: string, rules?: WordRules): readonly Matcher[] {
@@ -62,7 +63,7 @@ export function readTypedMatchers(typed: string, rules?: WordRules): readonly Ma
   // Some chats leave the last brace out of a link.
   const [, before = '', inBraces] = selector.exec(/^\{.*"$/s.test(text) ? `${text}}` : text) ?? []
   if (inBraces === undefined) return rules ? readList(text, 0, rules) : withAlertName(text)
-  const matchers = readList(inBraces, text.indexOf('{') + 1, rules)
+  const matchers = readList(inBraces, text.indexOf('{') + 1)
   if (before.startsWith('ALERTS')) return matchers.filter((each) => each.name !== 'alertstate')
   // The names of metrics are in lower case, and those of alerts are not.
   return /^[A-Z]/.test(before) ? [new Matcher('=', 'alertname', before), ...matchers] : matchers
@@ -147,7 +148,7 @@ function readList(text: string, offset: number, rules?: WordRules): readonly Mat
       if (found === undefined) break
       // Without these words, the filter would mean something else.
       if (/^(?:or|not|\|\|)$/i.test(found)) fail(`matchers have no "${found}"`, position - found.length)
-      words.push(found)
+      if (!/^(?:and|&&)$/i.test(found)) words.push(found)
       take(separators)
     }
     return words.join(' ')
@@ -155,8 +156,9 @@ function readList(text: string, offset: number, rules?: WordRules): readonly Mat
   for (take(separators); position < text.length; take(separators)) {
     const from = position
     const words = takeWords()
-    if (words !== '') {
-      matchers.push(...(rules?.read(words) ?? fail(`${expected}. A value with spaces needs quotes`, from)))
+    if (position > from) {
+      if (words !== '')
+        matchers.push(...(rules?.read(words) ?? fail(`${expected}. A value with spaces needs quotes`, from)))
       continue
     }
     const [, written = '', signs = ''] = take(head) ?? fail(expected)

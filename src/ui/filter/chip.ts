@@ -85,7 +85,8 @@ export function parseWithSearch(
         const matcher = tryMatcher(type.endsWith('~') ? '=~' : '=', name, text)
         return values.some((each) => matcher?.matches(each))
       }
-      return isKnown(value) || (!isKnown(firstWord) && values.some((each) => each.includes(' ')))
+      // `alertname=High CPU load` and `team!=search and rescue` may name what has no alerts at the moment.
+      return isKnown(value) || !isKnown(firstWord) || (type.startsWith('!') && /\sand\s/i.test(value))
     },
     read(words) {
       if (vocabulary.counts('alertname').has(words)) return [new Matcher('=', 'alertname', words)]

@@ -59,3 +59,10 @@ test.each([
   expect(endedOccurrences(before, saved.next, Date.parse(saved.updatedAt))).toHaveLength(count)
   expect((await silencesIn(server)).filter(({ status }) => status.state === 'active')).toHaveLength(1 - count)
 })
+
+test('a skip that has moved is not among the dropped ones', async () => {
+  await using server = await play({ '0s': [daily, skip(at('06T13:00')), skip(at('10T13:00'))] }, usual)
+  const before = (await scheduleIn(server))!
+  await schedule({ cron: '30 13 * * 1-5' })(server)
+  expect(droppedSkips(before, (await scheduleIn(server))!, server.start)).toMatchObject([{ startsAt: at('10T13:00') }])
+})

@@ -140,22 +140,19 @@ function Overrides() {
   const mayOverride = useMaySilence()
   if (overrides.length === 0)
     return <FieldError text={error === null ? undefined : t`The overrides could not be loaded: ${error.message}`} />
-  const end = (override: WireOverride, among = overrides): void => {
+  const end = (override: WireOverride): void => {
     const { id, by, receiver } = override
-    const rest = among.filter((each) => each !== override)
-    const [other] = relatedOverrides([override], rest)
-    const offer = other && {
-      label: t`Also end: ${{ by: other.by }} instead of ${{ receiver: other.receiver }}`,
-      run: () => end(other, rest),
-    }
+    const others = relatedOverrides([override], overrides).map(
+      ({ by, receiver }) => `${by} ${t`instead of ${receiver}`}`,
+    )
+    const rest = [...new Set(others)].join(', ')
     remove(id).then(
-      (isRemoved) =>
-        toasts.done(
-          isRemoved
-            ? t`Removed the override: ${by} instead of ${receiver}.`
-            : t`The override had already ended: ${by} instead of ${receiver}.`,
-          offer,
-        ),
+      (isRemoved) => {
+        const text = isRemoved
+          ? t`Removed the override: ${by} instead of ${receiver}.`
+          : t`The override had already ended: ${by} instead of ${receiver}.`
+        toasts.done(rest === '' ? text : t`${text} Still in force: ${rest}.`)
+      },
       (error) => toasts.failed(failureText(error)),
     )
   }

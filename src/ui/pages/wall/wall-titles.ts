@@ -29,21 +29,35 @@ export function wallTitles(groups: readonly DisplayGroup[]): (group: DisplayGrou
     const { sharedLabels, labelsOf } = compareAlerts(alerts, { title, isPartial: more > 0 })
     const own = alerts.length + more === 1 ? alerts.flatMap(labelsOf) : []
     const named = [...Object.keys(title), ...sharedLabels.map(([name]) => name)]
-    const places = alerts.length > 1 || more > 0 ? placesOf(alerts, named) : []
-    const rest = places.length > maxPlaces ? [`+${places.length - maxPlaces}`] : more > 0 && places[0] ? ['…'] : []
+    const lists = (alerts.length + more > 1 ? placesOf(alerts, named) : []).map((places) => {
+      const rest = places.length > maxPlaces ? `+${places.length - maxPlaces}` : more > 0 ? '…' : []
+      return [places.slice(0, maxPlaces).map(shorten), rest].flat().join(', ')
+    })
     const subject = join([...sharedLabels.map(([, value]) => value), ...own.map(({ value }) => value)])
     return {
       text: join(titleLabels(title).map(([name, value]) => (name === 'severity' ? '' : value))),
-      subject: `${subject} ${[...places.slice(0, maxPlaces).map(shorten), ...rest].join(', ')}`.trim(),
+      subject: [subject, ...lists].filter(Boolean).join(' · '),
     }
   }
 }
 
-/** Returns the values of the narrowest place that the title lacks, the most frequent first. */
-function placesOf(alerts: readonly { readonly labels: Labels }[], named: readonly string[]): readonly string[] {
-  const valuesOf = (name: string): readonly string[] => alerts.flatMap(({ labels }) => labelOf(labels, name) || [])
-  const name = placeNames.find((each) => !named.includes(each) && valuesOf(each).length > 0)
-  return [...Map.groupBy(valuesOf(name ?? ''), String)]
-    .sort(([one, ones], [other, others]) => others.length - ones.length || one.localeCompare(other))
-    .map(([value]) => value)
+/** Returns the values of the two narrowest places that the title lacks, such as namespaces and clusters. */
+function placesOf(
+  alerts: readonly { readonly labels: Labels }[],
+  named: readonly string[],
+): readonly (readonly string[])[] {
+  const valuesOf = (name: string): readonly string[] =>
+    [
+      ...Map.groupBy(
+        alerts.flatMap(({ labels }) => labelOf(labels, name) || []),
+        String,
+      ),
+    ]
+      .sort(([one, ones], [other, others]) => others.length - ones.length || one.localeCompare(other))
+      .map(([value]) => value)
+  return placeNames
+    .filter((name) => !named.includes(name))
+    .map(valuesOf)
+    .filter(({ length }) => length > 0)
+    .slice(0, 2)
 }

@@ -48,6 +48,8 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
         kind: 'until',
         text: formatLocalDateTime(end ?? validated.start + hour, inputZone),
       },
+      // This end follows from the start, so another time zone treats both alike.
+      entered: entered.includes('start') ? ['start', 'end'] : [],
     })
   }
   const moveStart = (moved: string): void => {
@@ -87,6 +89,7 @@ export function TimeFields({ draftState, errors, hasStart, isNew }: TimeFieldsPr
               change({
                 start: when === 'now' ? undefined : formatLocalDateTime(Math.ceil(now / hour) * hour, inputZone),
                 firstEntered: duration.kind === 'until' ? 'end' : undefined,
+                entered: [...entered.filter((each) => each === 'end'), ...(when === 'now' ? [] : (['start'] as const))],
               })
             }
             choices={[

@@ -66,6 +66,19 @@ test.each([
   expect(findSilences(items, { ...query, search }).items.map((item) => item.silence.id)).toEqual(ids)
 })
 
+test.each([
+  ['team==db', ['with']],
+  ["team='db'", ['with']],
+  ['team=!db', ['without']],
+])('%s finds %j', (search, ids) => {
+  const items = [true, false].map((isEqual) =>
+    toSilenceItem(
+      silence(isEqual ? 'with' : 'without', { matchers: [{ name: 'team', value: 'db', isRegex: false, isEqual }] }),
+    ),
+  )
+  expect(findSilences(items, { ...query, search }).items.map((item) => item.silence.id)).toEqual(ids)
+})
+
 test('search terms', () => {
   expect(searchTerms(' a="b c"  Disk ')).toEqual(['a="b c"', 'Disk'])
 })

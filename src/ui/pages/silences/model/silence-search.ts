@@ -3,6 +3,7 @@
 
 import type { WireAlert, WireSilence } from '../../../../api/v2/schema.ts'
 import { type HostAddress, parseHostAddress } from '../../../../model/labels/host-address.ts'
+import { withoutForeignOperators } from '../../../../model/matchers/foreign-operators.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import { hostLabels } from '../../../silences/host-words.ts'
 import { collectHosts, silencedAlerts } from './alert-index.ts'
@@ -69,7 +70,9 @@ interface Term {
 function parseTerm(typed: string): Term {
   const unquoted = (text: string): string =>
     /^"((?:[^"\\]|\\.)*)"?$/.exec(text)?.[1]?.replace(/\\(["\\])/g, '$1') ?? text
-  const text = unquoted(typed)
+  // As in the filter bar, `team==db` and `team='db'` mean `team="db"`, and `team=!db` can only mean `team!="db"`.
+  const matcher = /^[\w.]+[=!~]{2}/.test(typed) ? withoutForeignOperators(typed)?.[0] : undefined
+  const text = unquoted(matcher?.toString() ?? typed.replace(/^([\w.]+[=!~]+)'(.*)'$/, '$1"$2"'))
   const [, name, quoted] = /^([^=!~"\s]+)=([^~].*)$/.exec(text) ?? []
   const value = quoted === undefined ? text : unquoted(quoted)
   const lowerValue = value.toLowerCase()

@@ -89,7 +89,7 @@ export function noisyWeek({ seed = 1, restarts = 60 } = {}): readonly Incident[]
     ...['SwapInUse', 'LegacyCronLate'].map((alertname) => ({
       labels: { alertname },
       at: 0,
-      lasts: alertname === 'SwapInUse' ? 3 * week : week,
+      lasts: (alertname === 'SwapInUse' ? 3 : 1.5) * week,
       isSilence: true,
     })),
     ...times(12, (index) => ({ labels: warning('SwapInUse', 'batch-1'), at: inPart(index, 12), lasts: 2 * hour })),

@@ -81,8 +81,10 @@ export class AcknowledgementStore {
       const isBroughtBack = value && value.createdAt < options.clock.now() - tombstoneAge && !this.find(fingerprint)
       if (isCarriedOver || isBroughtBack) return
       if (value !== undefined) bus.emit({ type: 'alert acknowledged', fingerprint, acknowledgement: value })
-      else if (previous !== undefined && isReplicated)
-        bus.emit({ type: 'acknowledgement ended', fingerprint, acknowledgement: previous })
+      else if (previous !== undefined && isReplicated) {
+        const author = this.#withdrawn.get(fingerprint) === previous.createdAt ? '' : undefined
+        bus.emit({ type: 'acknowledgement ended', fingerprint, acknowledgement: previous, author })
+      }
     })
     bus.listen({
       'alert changed': ({ alert, previous, now }) => {
@@ -173,10 +175,10 @@ export class AcknowledgementStore {
 
   /**
    * Ends the acknowledgement of an alert at someone's request, and whatever would acknowledge it again.
-   * @param author the authenticated user
+   * @param author the authenticated user, if there is one
    * @param basedOn an acknowledgement of the alert's group stays if it was made after this time
    */
-  async end(fingerprint: Fingerprint, author?: string, basedOn?: Instant): RecordWrite {
+  async end(fingerprint: Fingerprint, author = '', basedOn?: Instant): RecordWrite {
     const alert = this.#options.alerts.find(fingerprint)
     const { createdAt } = this.#records.get(fingerprint) ?? {}
     if (createdAt !== undefined)

@@ -4,6 +4,7 @@
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { directPath, isSameStep, keyOf } from '../../model/delivery-path.ts'
 import type { Requester } from '../../model/escalation.ts'
+import type { EventOf } from '../../model/events/event.ts'
 import type { Notification } from '../../model/notification.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import type { Timer } from '../../platform/event-loop/clock.ts'
@@ -318,7 +319,7 @@ export class EscalatingGroup {
    * receiver, and a short silence may be over by then.
    */
   *#reportStopped(alerts: readonly Alert[], { since, now }: Record<'since' | 'now', Instant>): Generator<void> {
-    const { bus, current } = this.#sources
+    const { bus, current, acknowledgements } = this.#sources
     const { route, key, labels } = this.group
     if (alerts.length === 0 || !bus.hasListeners('escalation stopped')) return
     const empty = snapshotOf({ route, key, labels, alerts: [] }, now)
@@ -326,9 +327,14 @@ export class EscalatingGroup {
       const step = { groupKey: keyOf({ ...directPath(key), step: { from, id } }), receiver }
       const dueAt = Math.max(now, since + after)
       const waiting = alerts.filter((alert) => !this.waits.progressOf(alert)?.reached.some((each) => each.id === id))
-      current().pipeline.preview({ ...empty, alerts: waiting }, now, (reason, stopped) =>
-        bus.emit({ type: 'escalation stopped', ...step, dueAt, reason, alerts: stopped }),
-      )
+      const report = (reason: string, stopped: EventOf<'escalation stopped'>['alerts']): void =>
+        bus.emit({ type: 'escalation stopped', ...step, dueAt, reason, alerts: stopped })
+      const unsuppressed = current().pipeline.preview({ ...empty, alerts: waiting }, now, report).alerts
+      const acknowledged = unsuppressed.flatMap(({ labels: { fingerprint } }) => {
+        const author = acknowledgements.find(fingerprint)?.createdBy
+        return author === undefined ? [] : { fingerprint, by: [author] }
+      })
+      if (acknowledged.length > 0) report('acknowledged', acknowledged)
       yield
     }
   }

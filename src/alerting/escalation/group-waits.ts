@@ -46,7 +46,7 @@ interface Findings {
    * schedule an evaluation.
    */
   readonly changesAt: Instant
-  /** The firing alerts that were waiting at the last evaluation, and are suppressed now. */
+  /** The firing alerts that were waiting at the last evaluation, and are suppressed or acknowledged now. */
   readonly stopped: readonly Alert[]
 }
 
@@ -145,10 +145,10 @@ export class GroupWaits {
       const broken = brokenInvariant(plan)
       if (broken !== undefined) this.#sources.bus.assert(false, broken)
       for (const planned of plan.alerts) {
-        const { alert, known, isUnanswered, isSuppressed } = planned
+        const { alert, known, isUnanswered } = planned
         const finding = this.#applyPlan(planned, now)
         if (finding === 'resolved') continue
-        if (isSuppressed && runningSince(known) !== undefined) stopped.push(alert)
+        if (!isUnanswered && runningSince(known) !== undefined) stopped.push(alert)
         found.add(finding)
         if (finding === 'inhibited') inhibited.add(alert.labels.fingerprint)
         if (isUnanswered) unanswered.set(alert.labels.fingerprint, alert)

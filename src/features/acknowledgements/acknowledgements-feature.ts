@@ -44,7 +44,7 @@ export function acknowledgementsFeature(needs: Needs): Contribution {
       'alert acknowledged': ({ fingerprint, acknowledgement: { createdBy } }) =>
         logger.info('Alert acknowledged', { fingerprint, createdBy }),
       'acknowledgement ended': ({ fingerprint, author }) =>
-        logger.info('Acknowledgement ended', { fingerprint, author }),
+        logger.info('Acknowledgement ended', { fingerprint, author: author || undefined }),
     },
     explanation: {
       fields: WireExplainedAcknowledgement.entries,

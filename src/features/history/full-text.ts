@@ -21,9 +21,21 @@ const maxWays = 4
  * one phrase.
  */
 export function labelQuery(matchers: readonly Matcher[]): string | undefined {
+  return matcherQuery(matchers, (name, value) => quoted(`${name} ${value}`))
+}
+
+/** Like `labelQuery`, for the matchers of silences. In `cluster=~"eu1|eu2"`, a value need not follow its name. */
+export function silenceQuery(matchers: readonly Matcher[]): string | undefined {
+  return matcherQuery(matchers, (name, value) => `(${quoted(name)} AND ${quoted(value)})`)
+}
+
+function matcherQuery(
+  matchers: readonly Matcher[],
+  query: (name: string, value: string) => string,
+): string | undefined {
   const conditions = matchers.flatMap(({ name, onlyValues: values = [] }) =>
     values.length > 0 && values.length <= maxValues && [name, ...values].every(hasWords)
-      ? `(${values.map((value) => quoted(`${name} ${value}`)).join(' OR ')})`
+      ? `(${values.map((value) => query(name, value)).join(' OR ')})`
       : [],
   )
   return conditions.join(' AND ') || undefined

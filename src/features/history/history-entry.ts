@@ -16,12 +16,17 @@ import type {
 export const sentByOther = 'sent by another member'
 
 /**
- * The reasons of a `notification unnecessary` if its alerts have ended, and none of them was sent: at the first flush
- * of a group, and later.
+ * The reasons of a `notification unnecessary` if its alerts have ended, and none of them was sent. With the first two,
+ * they were too short: for the first flush of a group, or for a later one.
  */
-export const endedUnsent = { first: 'ended within group_wait', later: 'ended before it was sent' } as const
+export const endedUnsent = {
+  first: 'ended within group_wait',
+  later: 'ended before it was sent',
+  suppressed: 'ended after a suppression',
+  failed: 'ended after failed attempts',
+} as const
 
-/** The reason of a `notification unnecessary` if its alerts had resolved before, and were only resent. */
+/** Only in entries that 0.17.0 has stored: the alerts had resolved before, and were only resent. */
 export const endedEarlier = 'ended earlier'
 
 /** The reason of an `alerts suppressed` if its receiver has no integrations. */
@@ -138,7 +143,8 @@ export interface ReceiverSelection {
 
 /** Selects entries. All conditions have to be met. */
 export interface HistoryQuery extends ReceiverSelection {
-  /** Matchers for the labels of an alert: at least one alert of the entry matches all of them. */
+  /** Matchers for the labels of an alert: at least one alert of the entry matches all of them. They also select
+   * the silences and schedules that name such labels. */
   readonly matchers?: readonly MatcherInput[]
   readonly fingerprint?: Fingerprint
   /** Words to search for. Each has to start a word of the entry, or to be in the labels of its alerts. */

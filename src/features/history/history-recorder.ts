@@ -15,7 +15,6 @@ import { timestampOf } from '../../model/time/timestamp.ts'
 import { ExplainedAlerts } from './explained-alerts.ts'
 import {
   type EntryFields,
-  endedEarlier,
   endedUnsent,
   type HistoryAlert,
   type HistoryKind,
@@ -102,7 +101,7 @@ export class HistoryRecorder implements AsyncDisposable {
         this.#recordExpiry(alert)
       },
       'resolved alerts removed': ({ alerts, group }) => {
-        this.#explained.add(alerts, group)
+        this.#explained.add(alerts, group, 'done')
         for (const alert of alerts) this.#recordExpiry(alert)
       },
       ...recordInterventions((kind, fields) => this.#record(kind, fields)),
@@ -201,6 +200,7 @@ export class HistoryRecorder implements AsyncDisposable {
 
   #failed(event: EventOf<'notification failed'>): void {
     const { type, integration, groupKey, alerts, reason, lastError: error, attempts, refused, payload } = event
+    this.#explained.add(alerts, { groupKey, receiver: integration.receiver }, 'failed')
     const isReplaced = !refused || event.isTemporary
     const details = { reason, error, attempts, ended: endedAmong(alerts), ...(isReplaced && { isReplaced }) }
     this.#recordWithPayload(
@@ -322,20 +322,28 @@ export class HistoryRecorder implements AsyncDisposable {
   #notificationStopped({
     reason,
     notification,
-    alerts,
+    alerts: stopped,
     integration,
     isAcknowledged,
     isUnsent,
     isSentByOther,
     sender,
   }: EventOf<'notification stopped'>): void {
+    const listed = (): readonly Alert[] => {
+      const fingerprints = new Set(stopped.map(({ fingerprint }) => fingerprint))
+      return notification.alerts.filter(({ labels }) => fingerprints.has(labels.fingerprint))
+    }
     if (isUnsent && integration !== undefined) {
-      const listed = new Set(alerts.map(({ fingerprint }) => fingerprint))
-      const ended = notification.alerts.filter(({ labels }) => listed.has(labels.fingerprint))
-      this.#endedUnsent({ notification, integration, alerts: ended })
+      this.#endedUnsent({ notification, integration, alerts: listed() })
       return
     }
     const flush = flushOf(notification)
+    // Prometheus resends a resolved alert for 15 minutes. "Not notified" would then read as if a message was missing.
+    const isResent = (alert: Alert): boolean =>
+      isResolvedAt(alert, notification.now) && this.#isDone(alert, notification)
+    const resent = new Set(endedAmong(notification.alerts.filter(isResent)))
+    const alerts = resent.size === 0 ? stopped : stopped.filter(({ fingerprint }) => !resent.has(fingerprint))
+    if (alerts.length === 0) return
     if (reason === 'duplicate') {
       const fingerprints = alerts.map(({ fingerprint }) => fingerprint)
       const cause = (isAcknowledged && 'acknowledged') || (isSentByOther && sentByOther)
@@ -348,6 +356,8 @@ export class HistoryRecorder implements AsyncDisposable {
       })
       return
     }
+    const firing = listed().filter(({ labels }) => !flush.allEnded.has(labels.fingerprint))
+    this.#explained.add(firing, notification, 'suppressed')
     const onCall = this.#onCallIn(notification.receiver)
     for (const { by, fingerprints } of byCause(alerts))
       this.#recordFlush(flush, { kind: 'alerts suppressed', fingerprints, details: { reason, by, ...onCall } })
@@ -370,12 +380,16 @@ export class HistoryRecorder implements AsyncDisposable {
     return duty === undefined ? {} : { onCall: duty.receiver }
   }
 
+  #isDone(alert: Alert, notification: Notification): boolean {
+    return this.#explained.causeOf(alert, notification) === 'done'
+  }
+
   /** Records each alert once, because such a receiver often has very many, and they change between all flushes. */
   #discarded(notification: Notification): void {
     const { groupKey, receiver } = notification
-    const alerts = this.#explained.missing(notification.alerts, notification)
+    const alerts = notification.alerts.filter((alert) => !this.#isDone(alert, notification))
     if (alerts.length === 0) return
-    this.#explained.add(alerts, notification)
+    this.#explained.add(alerts, notification, 'done')
     const details = { reason: noIntegrations, by: [], ended: endedAmong(alerts) }
     this.#record('alerts suppressed', { groupKey, receiver, alerts: referencesTo(alerts), details })
   }
@@ -383,16 +397,15 @@ export class HistoryRecorder implements AsyncDisposable {
   #endedUnsent({ notification, integration, alerts }: Omit<EventOf<'alerts ended unsent'>, 'type'>): void {
     const { flush, path } = notification
     const isFirst = flush === 1 && path.step === undefined && !isFromOutbox(path)
-    const unexplained = new Set(this.#explained.missing(alerts, notification))
-    const reasonOf = (alert: Alert): string =>
-      unexplained.has(alert) ? endedUnsent[isFirst ? 'first' : 'later'] : endedEarlier
-    for (const [reason, some] of Map.groupBy(alerts, reasonOf))
-      this.#recordFlush(flushOf(notification), {
-        kind: 'notification unnecessary',
-        integration,
-        fingerprints: some.map(({ labels }) => labels.fingerprint),
-        details: { reason, by: [] },
-      })
+    const causeOf = (alert: Alert) => this.#explained.causeOf(alert, notification) ?? (isFirst ? 'first' : 'later')
+    for (const [cause, some] of Map.groupBy(alerts, causeOf))
+      if (cause !== 'done')
+        this.#recordFlush(flushOf(notification), {
+          kind: 'notification unnecessary',
+          integration,
+          fingerprints: some.map(({ labels }) => labels.fingerprint),
+          details: { reason: endedUnsent[cause], by: [] },
+        })
   }
 
   /** Records the outcome of a flush. Extends the entry of the previous flush if the outcome is the same. */
@@ -429,6 +442,7 @@ export class HistoryRecorder implements AsyncDisposable {
   /** Records a failed attempt that is retried. Other entries record the success, or the final failure. */
   #attempted({ integration, groupKey, alerts, attempt, error, retry, took }: EventOf<'notification attempted'>): void {
     if (error === undefined || retry !== true) return
+    this.#explained.add(alerts, { groupKey, receiver: integration.receiver }, 'failed')
     this.#recordRepeatable({
       subject: failuresOf(integration),
       content: error,

@@ -70,7 +70,10 @@ const misdirected = refusal(
 )
 
 const searchParameters = {
-  filter: w.repeated(w.text, 'A matcher such as `team=~"web|shop"`. One alert of the entry must match all of them.'),
+  filter: w.repeated(
+    w.text,
+    'A matcher such as `team=~"web|shop"`. One alert of the entry must match all of them. A silence or a schedule is found if its own matchers name such values.',
+  ),
   fingerprint: w.optional(w.text, 'The fingerprint of an alert.'),
   text: w.optional(
     w.text,

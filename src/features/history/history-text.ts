@@ -44,7 +44,7 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
     case 'acknowledgement ended':
       return author === undefined
         ? t`The acknowledgement by ${createdBy} ended.`
-        : t`${author} removed the acknowledgement by ${createdBy}.`
+        : t`${someone} removed the acknowledgement by ${createdBy}.`
     case 'escalation requested':
       return comment ? t`${someone} escalated to ${receiver}: ${comment}` : t`${someone} escalated to ${receiver}.`
     case 'override created':
@@ -75,6 +75,10 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
         return t`${target} was not notified, because the alerts resolved before group_wait elapsed.`
       if (reason === endedUnsent.later)
         return t`${target} was not notified, because the alerts resolved before any of them was sent.`
+      if (reason === endedUnsent.suppressed)
+        return t`${target} was not notified of these alerts, which had been suppressed and have resolved.`
+      if (reason === endedUnsent.failed)
+        return t`${target} had accepted no attempt to send these alerts before they resolved.`
       if (reason === 'acknowledged')
         return t`${target} was not notified again, because all firing alerts were acknowledged.`
       return reason === sentByOther
@@ -199,10 +203,11 @@ export function instanceText(name: string | undefined): string {
   return name === undefined ? t`another replica` : t`replica ${name}`
 }
 
-/** Says what suppresses an alert. `causes` lists the silences, alerts or time intervals. */
+/** Says what suppresses an alert. `causes` lists the silences, alerts, time intervals or people. */
 export function causeText(reason: string, causes: string): string {
   if (reason === 'silenced') return t`silenced by ${causes}`
   if (reason === 'inhibited') return t`inhibited by the alert ${causes}`
+  if (reason === 'acknowledged') return t`acknowledged by ${causes}`
   if (reason === noIntegrations) return t`it has no integrations`
   if (reason === 'muted') return t`muted by the time interval ${causes}`
   return reason === 'inactive' ? t`outside the active time intervals ${causes}` : reason || t`suppressed`

@@ -13,7 +13,7 @@ export function recordInterventions(record: (kind: HistoryKind, fields: EntryFie
       record(type, { alerts: [{ fingerprint }], details: { createdBy, comment, ...end } })
     },
     'acknowledgement ended': ({ type, fingerprint, acknowledgement: { createdBy }, author }) =>
-      record(type, { alerts: [{ fingerprint }], details: { createdBy, ...(author && { author }) } }),
+      record(type, { alerts: [{ fingerprint }], details: { createdBy, ...(author !== undefined && { author }) } }),
     'escalation requested': ({ type, receiver, fingerprints, author, comment }) =>
       record(type, {
         receiver,

@@ -24,7 +24,7 @@ export const historyKinds = [
   'group closed',
   /**
    * A silence, an inhibition rule or a time interval has suppressed alerts, or has stopped their escalation. Also if
-   * their receiver has no integrations.
+   * an acknowledgement has stopped it, and if their receiver has no integrations.
    */
   'alerts suppressed',
   /** An integration was not notified, because there was nothing new to notify it of. */
@@ -78,7 +78,7 @@ const details = w.object({
   alertname: w.optional(w.text, 'The name of refused alerts. Absent if alerts of any name were refused.'),
   by: w.optional(
     w.list(w.text),
-    'What suppressed the alerts: ids of silences, fingerprints of alerts, or names of time intervals. For a notification that another replica of the cluster has sent: the name of that replica, if it is known.',
+    'What suppressed the alerts: ids of silences, fingerprints of alerts, names of time intervals, or who has acknowledged them. For a notification that another replica of the cluster has sent: the name of that replica, if it is known.',
   ),
   error: w.optional(w.text, 'Why something has failed. Of a notification that was sent: which recipients or fields it has lost.'),
   attempts: w.optional(w.number),
@@ -111,7 +111,7 @@ const details = w.object({
   idleFor: w.optional(w.text, 'For how long no alert had matched a silence that expired for this reason, as in `30m`.'),
   author: w.optional(
     w.text,
-    'The user who has created, changed or expired the silence, or who has asked for an escalation. Unless the server identifies its clients, it is the name that the client has given, which may be empty.',
+    'The user who has created, changed or expired the silence, removed the acknowledgement, or asked for an escalation. Unless the server identifies its clients, it is the name that the client has given, which may be empty.',
   ),
   overrideReason: w.optional(w.text, 'Why an admin has overridden the silence policy.'),
   file: w.optional(w.text, 'The path of the configuration file.'),

@@ -6,9 +6,10 @@ import type Database from 'better-sqlite3'
 import { rotaKey } from '../../model/delivery-path.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { Matcher, matchAll } from '../../model/matchers/matcher.ts'
+import { parseMatcher } from '../../model/matchers/matcher-parser.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { type Clock, processCpuTime } from '../../platform/event-loop/clock.ts'
-import { labelQuery, placeWords, type WordPlaces } from './full-text.ts'
+import { labelQuery, placeWords, silenceQuery, type WordPlaces } from './full-text.ts'
 import {
   coverageKinds,
   endedUnsent,
@@ -120,22 +121,38 @@ function search(database: Database.Database, query: HistoryQuery, clock: Pick<Cl
 }
 
 /**
- * Defines the SQL function `matches`, which tests the labels of an alert. It throws a SlowMatchersError when
- * `maxMatchTime` is exceeded. `maxSearchTime` is not sufficient, because it is only checked between two steps of a
- * search.
+ * Defines the SQL functions `matches`, which tests the labels of an alert, and `names_labels`, which tests the matchers
+ * of a silence. They throw a SlowMatchersError when `maxMatchTime` is exceeded. `maxSearchTime` is not sufficient,
+ * because it is only checked between two steps of a search.
  */
 function registerMatchers(database: Database.Database, matchers: readonly Matcher[], clock: Pick<Clock, 'now'>): void {
   const deadline = clock.now() + maxMatchTime
   const cpuLimit = processCpuTime() + maxMatchTime
   const known = new Map<unknown, number>()
-  database.function('matches', (alert: unknown, labels: unknown) => {
-    const cached = known.get(alert)
+  const decide = (key: unknown, isMatch: () => boolean): number => {
+    const cached = known.get(key)
     if (cached !== undefined) return cached
     if (clock.now() > deadline && processCpuTime() > cpuLimit) throw new SlowMatchersError()
-    const matches = labels !== '' && matchAll(matchers, LabelSet.fromRecord(JSON.parse(String(labels))))
-    known.set(alert, Number(matches))
-    return Number(matches)
-  })
+    const result = Number(isMatch())
+    known.set(key, result)
+    return result
+  }
+  database.function('matches', (alert: unknown, labels: unknown) =>
+    decide(alert, () => labels !== '' && matchAll(matchers, LabelSet.fromRecord(JSON.parse(String(labels))))),
+  )
+  database.function('names_labels', (texts: unknown) =>
+    decide(texts, () => texts !== null && namesLabels(JSON.parse(String(texts)), matchers)),
+  )
+}
+
+/**
+ * Whether a silence names values that a filter accepts. `cluster=eu1` finds `{cluster=~"eu1|eu2", job="db"}`, but not
+ * `{job="db"}`, although that applies in eu1 too.
+ */
+function namesLabels(silence: readonly string[], filter: readonly Matcher[]): boolean {
+  const own = silence.map((text) => parseMatcher(text, 'utf8-strict-mode'))
+  const valuesOf = ({ name }: Matcher) => own.find((each) => each.name === name && each.onlyValues)?.onlyValues
+  return filter.some(valuesOf) && filter.every((each) => (valuesOf(each) ?? ['']).some((value) => each.matches(value)))
 }
 
 function* fieldConditions({
@@ -206,13 +223,19 @@ function* alertConditions({ fingerprint, words }: PreparedQuery, matchers: reado
   const isAmong = (id: string, { sql, values }: Condition): Condition => ({ sql: `+${id} IN (${sql})`, values })
   const ways = (words ?? [{ entry: [], alert: [], event: [] }]).map(({ entry, alert, event }) => {
     const own = alert.length > 0 ? [...ofAlert, isAmong('a.id', rowsWith('alert_text', alert))] : ofAlert
+    const mayBeSilence = fingerprint === undefined && alert.length === 0
     return all([
       ...event.map((word) => ({ sql: `(${eventWords.get(word)})`, values: [] })),
       ...(entry.length > 0 ? [isAmong('e.id', rowsWith('entry_text', entry))] : []),
-      ...(own.length > 0 ? [hasAlert(own)] : []),
+      ...(own.length > 0 ? [mayBeSilence ? either(hasAlert(own), isOfMatchingSilence) : hasAlert(own)] : []),
     ])
   })
   yield ways.reduce(either)
+}
+
+const isOfMatchingSilence: Condition = {
+  sql: "e.alert_count = 0 AND e.group_key IS NULL AND names_labels(e.details ->> 'matchers')",
+  values: [],
 }
 
 function hasAlert(conditions: readonly Condition[]): Condition {
@@ -266,9 +289,8 @@ function sourceOf(
     return { ...allEntries, positions: { sql, values: [groupKey] } }
   }
   if (!hasUnsent && kinds?.every((kind) => coverageKinds.includes(kind))) return coverageEntries
-  const phrases = labelQuery(matchers)
-  if (phrases !== undefined) return sourceWithLabels(database, phrases) ?? allEntries
-  return words === undefined || matchers.length > 0 ? allEntries : sourceWithWords(database, words)
+  if (matchers.length > 0) return sourceWithLabels(database, matchers) ?? allEntries
+  return words === undefined ? allEntries : sourceWithWords(database, words)
 }
 
 const allEntries: Source = {
@@ -296,9 +318,17 @@ function sourceOfAlert(fingerprint: string): Source {
   }
 }
 
-/** Finds the entries of alerts with certain labels, all in one step. Returns undefined if there are too many. */
-function sourceWithLabels(database: Database.Database, phrases: string): Source | undefined {
-  const { sql, values } = entriesOf(rowsWith('alert_text', [phrases]))
+/**
+ * Finds the entries of alerts and silences with certain labels, all in one step. Returns undefined if the indexes
+ * cannot, or if there are too many.
+ */
+function sourceWithLabels(database: Database.Database, matchers: readonly Matcher[]): Source | undefined {
+  const labels = labelQuery(matchers)
+  const silences = silenceQuery(matchers)
+  if (labels === undefined || silences === undefined) return undefined
+  const parts = [entriesOf(rowsWith('alert_text', [labels])), rowsWith('entry_text', [silences])]
+  const sql = parts.map((part) => part.sql).join(' UNION ALL ')
+  const values = parts.flatMap((part) => part.values)
   if (database.prepare(`${sql} LIMIT ?`).all(...values, maxSelected + 1).length > maxSelected) return undefined
   return {
     ...allEntries,

@@ -4,6 +4,7 @@ import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { findGaps } from '../explain/history-gaps.ts'
 import { type Advice, advise } from './advice/advise.ts'
 import { noisiestFirst } from './counts/counts.ts'
+import { listForgotten } from './counts/forgotten-alerts.ts'
 import type { Reach } from './counts/reach.ts'
 import { readActivity } from './counts/read-activity.ts'
 import { readFailures } from './counts/read-failures.ts'
@@ -35,10 +36,12 @@ export async function countHistory(source: ReportSource, query: ReportQuery): Pr
   const tally = new Tally({ ...query, historyStart, config: source.config })
   const selection = { ...query, selects: receiverFilter(source.config, query.receiver) }
   await readActivity(source, { ...selection, isUnroutedGroup: (key) => tally.unrouted.isUnroutedGroup(key) }, tally)
+  const failures = await readFailures(source, selection, tally)
   const rows = Array.from(tally.alerts, ([alertname, row]) => ({
     alertname,
     row,
     caused: row.counts.caused,
+    unreached: row.missed.size,
     ...row.counts.toWire(hasPrevious),
   }))
   rows.sort(noisiestFirst)
@@ -66,8 +69,9 @@ export async function countHistory(source: ReportSource, query: ReportQuery): Pr
     to: isoTime(to),
     timeZone,
     total: tally.total.toWire(hasPrevious),
-    failures: await readFailures(source, selection, tally),
+    failures,
     unrouted: tally.unrouted.toWire(),
+    forgotten: listForgotten(tally.forgotten),
     heartbeats: Array.from(tally.heartbeats, ([alertname, notifications]) => ({ alertname, notifications })),
     alertCount: rows.length,
     alerts,

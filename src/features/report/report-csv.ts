@@ -4,7 +4,8 @@ import { type Cell, formatCsv } from '../../model/csv.ts'
 import { second } from '../../model/time/instant.ts'
 import type { WireFinding, WireReport, WireReportCounts, WireReportedAlert } from './schema.ts'
 
-type Row = WireReportCounts & Partial<Pick<WireReportedAlert, 'caused' | 'findings'>> & { readonly value?: string }
+type Row = WireReportCounts &
+  Partial<Pick<WireReportedAlert, 'caused' | 'findings' | 'unreached'>> & { readonly value?: string }
 
 const sums = [
   'notifications',
@@ -36,19 +37,31 @@ const header = [
   'pages',
   'escalated_pages',
   'answered_pages',
+  'reached_no_one',
+  'from',
+  'to',
 ]
 
 /**
  * Returns one row for each alert name and each receiver. Of several findings, a row has the first. The rows for the
  * values of a label come first, and a last column has that value.
  */
-export function reportCsv({ alerts, receivers, by }: Pick<WireReport, 'alerts' | 'receivers' | 'by'>): string {
+export function reportCsv({
+  from,
+  to,
+  alerts,
+  receivers,
+  by,
+}: Pick<WireReport, 'from' | 'to' | 'alerts' | 'receivers' | 'by'>): string {
   const rowOf = (type: string, name: string, counts: Row): readonly Cell[] => [
     type,
     name,
     ...cellsOf(counts, counts.findings?.[0]),
     counts.caused,
     ...pageSums.map((key) => counts[key]),
+    counts.unreached,
+    from,
+    to,
     ...(by ? [counts.value] : []),
   ]
   return formatCsv([

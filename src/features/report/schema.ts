@@ -17,7 +17,10 @@ export const WireReportCounts = w.component('ReportCounts', 'A notification with
   firings: w.about(w.number, 'How many times an alert fired. For a receiver: those of which it was notified.'),
   acknowledged: w.number,
   silenced: w.number,
-  answered: w.about(w.number, 'The firings that were acknowledged or silenced. For a receiver, this and the two fields before count only answers to its pages that came in time.'),
+  answered: w.about(
+    w.number,
+    'The firings that were acknowledged or silenced. A silence is no answer to one that began under it and was never sent. For a receiver, this and the two fields before count only answers to its pages that came in time.',
+  ),
   medianDuration: w.optional(w.number, 'How long a firing lasted, in milliseconds.'),
   medianTimeToAnswer: w.optional(w.number, 'In milliseconds, from the start of a firing. For a receiver: from its page. What was answered from the start is left out.'),
 })
@@ -86,6 +89,7 @@ export const WireReportedAlert = w.component('ReportedAlert', undefined, {
   alertname: w.text,
   ...WireReportCounts.entries,
   caused,
+  unreached: w.about(w.number, 'How many alerts of this name reached no one: those of `unrouted` and `failures`, and the silenced ones of `forgotten`.'),
   receivers: w.about(w.list(w.text), 'Those that got its notifications.'),
   findings: w.list(WireFinding),
   strip: w.optional(w.object({ firings: w.list(w.number), notifications: w.list(w.number) }), 'The period in equal slots. Only for the first alerts, and those with findings.'),
@@ -116,6 +120,23 @@ export const WireFailures = w.component('ReportedFailures', 'The failed attempts
 })
 export type WireFailures = w.Json<typeof WireFailures>
 
+export const WireForgotten = w.component('ForgottenAlerts', 'The alerts that still fire, and of which nothing is going to remind anyone.', {
+  count: w.number,
+  alerts: w.about(
+    w.list(
+      w.object({
+        ...WireNamedAlert.entries,
+        cause: w.about(v.picklist(['silenced', 'acknowledged']), 'It is critical, began under a silence and was never sent; or it was acknowledged more than a week ago.'),
+        since: w.about(w.time, 'When it began, or was acknowledged.'),
+        createdBy: w.about(w.text, 'Of that silence or acknowledgement.'),
+        comment: w.text,
+      }),
+    ),
+    'The first hundred: the silenced ones, and then the oldest.',
+  ),
+})
+export type WireForgotten = w.Json<typeof WireForgotten>
+
 const range = { from: w.time, to: w.time }
 
 export const WireReport = w.component('Report', 'Which alerts are noise, and what to change.', {
@@ -124,6 +145,7 @@ export const WireReport = w.component('Report', 'Which alerts are noise, and wha
   total: WireReportCounts,
   failures: w.about(w.list(WireFailures), 'The least reliable integration first.'),
   unrouted: WireUnrouted,
+  forgotten: WireForgotten,
   heartbeats: w.about(w.list(w.object({ alertname: w.text, notifications: w.number })), 'The alerts that are meant to fire always. No other figure counts them.'),
   alertCount: w.about(w.number, 'The number of alert names.'),
   alerts: w.about(w.list(WireReportedAlert), 'The thousand that have caused the most notifications, in that order.'),
@@ -139,7 +161,10 @@ export const WireReport = w.component('Report', 'Which alerts are noise, and wha
     w.object({
       routes: w.list(w.object({ ...origin, matchers: w.text, receiver: w.text })),
       receivers: w.list(w.text),
-      silences: w.list(w.object({ id: w.text, matchers: w.text })),
+      silences: w.about(
+        w.list(w.object({ id: w.text, matchers: w.text, createdBy: w.text, comment: w.text, startsAt: w.time, schedule: w.optional(w.text) })),
+        'Only those that have not ended. A schedule is listed once, with the `id` of one of its silences and the start of its first known window.',
+      ),
     }),
     'What no alert has reached or matched in the period, whatever the filter.',
   ),

@@ -1,6 +1,6 @@
 // The figures in the rules of the findings. The page states them.
 
-import { hour, minute } from '../../model/time/instant.ts'
+import { day, hour, minute } from '../../model/time/instant.ts'
 
 export const thresholds = {
   /** Fewer cases are chance. */
@@ -18,6 +18,8 @@ export const thresholds = {
   burstGroups: 3,
   burstLength: 5 * minute,
   silencedPercent: 95,
+  /** An alert that still fires this long after its acknowledgement may have been forgotten. */
+  staleAcknowledgement: 7 * day,
   /** Someone who was woken is still awake for this long. */
   awake: 15 * minute,
 } as const

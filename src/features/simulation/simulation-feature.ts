@@ -22,6 +22,7 @@ export function simulationFeature({
   const sources = { ...needs, history: installed.of(historyFeature).reader, config: () => coordinator.config }
   const workers = new SimulationWorkers({
     ...sources,
+    acknowledgements: coordinator.acknowledgements,
     mode: options.features.matcherMode,
     expandsEnvironment: options.expandsEnvironment,
     isClustered: () => membership.cluster.members.length > 1,

@@ -59,10 +59,10 @@ export class UnroutedAlerts {
 
   /**
    * Call this for each firing. Ignores heartbeats and severities below warning, which many configurations leave to the
-   * root on purpose.
+   * root on purpose. Returns false for those.
    */
-  add(labels: LabelSet, at: Instant): void {
-    if (severityOf(labels) === 'info' || isHeartbeat(this.#config, labels)) return
+  add(labels: LabelSet, at: Instant): boolean {
+    if (severityOf(labels) === 'info' || isHeartbeat(this.#config, labels)) return false
     const { route: root } = this.#config
     const junction = matchRoutes(root, labels).find((route) => this.#junctions.has(route)) ?? root
     const names = this.#junctions.get(junction) ?? []
@@ -78,6 +78,7 @@ export class UnroutedAlerts {
     group.firings++
     group.lastAt = Math.max(group.lastAt, at)
     this.#groups.set(key, group)
+    return true
   }
 
   toWire(): WireUnrouted {

@@ -16,7 +16,7 @@ export type InterventionEvent = { readonly author?: string | undefined } & (
     }
   /**
    * Emitted when an acknowledgement is removed, or a flush finds its alert resolved, but not when it reaches its own
-   * end.
+   * end. If a person has removed it, `author` is set, and empty if their name is not known.
    */
   | {
       readonly type: 'acknowledgement ended'
@@ -31,7 +31,7 @@ export type InterventionEvent = { readonly author?: string | undefined } & (
       readonly receiver: string
       readonly alerts: number
     }
-  /** Emitted for each step that alerts were waiting for when they became suppressed. */
+  /** Emitted for each step that alerts were waiting for when they became suppressed or acknowledged. */
   | {
       readonly type: 'escalation stopped'
       /** The key of the step's notifications. */

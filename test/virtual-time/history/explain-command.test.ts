@@ -153,7 +153,10 @@ test.each<[readonly string[], string | RegExp]>([
   ],
   [['--receiver=web', '-n1'], /^13:05 {2}web \(webhook\) was notified: all alerts resolved.*\nThere are older.*\n$/],
   [['Down', '--all'], /was not notified again.*\(11 times until 13:55\)/],
-  [['--kind=silence created'], /^13:00 {2}timeline created a silence: clear \[2J\n$/],
+  [
+    ['--kind=silence created'],
+    /^13:00 {2}timeline created a silence: clear \[2J {2}\{alertname="Quiet"\} until 15:00\n$/,
+  ],
   [['Brief', '--to=2026-01-05 13:00:10', '-ojson'], /^\{"id":.*"kind":"alert firing".*\}\n$/],
   [['Quiet'], /silenced by timeline \(clear \[2J\)/],
   [['Slow', '-ojson'], /"by":\["66247f4947a84301"\].*"byNames":\["{alertname=/],

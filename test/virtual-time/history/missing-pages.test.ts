@@ -29,27 +29,36 @@ async function started(route: object, script: Script = {}) {
   return Object.assign(server, {
     /** The lines of `tocsin history` about what was not sent, as `12:05 sentence`. */
     async causes(...args: string[]) {
+      const stdout = await this.history('--output=json', ...args)
+      const entries: WireHistory['entries'] = stdout.split('\n').flatMap((line) => (line ? JSON.parse(line) : []))
+      return entries
+        .filter(({ kind }) => kind === 'alerts suppressed' || kind === 'notification unnecessary')
+        .map(({ at, text }) => `${at.slice(11, 16)} ${text.replace(/2026-01-05T(\d\d:\d\d)[\d:.]*Z/, '$1')}`)
+    },
+    async history(...args: string[]) {
       await using gateway = createServer(async ({ url = '' }, response) =>
         response.end(JSON.stringify(await server.call('GET', url))),
       )
       await once(gateway.listen(0, '127.0.0.1'), 'listening')
       const url = `http://127.0.0.1:${(gateway.address() as AddressInfo).port}`
-      const { stdout } = await runCommand(['history', '--output=json', `--alertmanager.url=${url}`, ...args])
-      const entries: WireHistory['entries'] = stdout.split('\n').flatMap((line) => (line ? JSON.parse(line) : []))
-      return entries
-        .filter(({ kind }) => kind === 'alerts suppressed' || kind === 'notification unnecessary')
-        .map(({ at, text }) => `${at.slice(11, 16)} ${text.replace(/2026-01-05T(\d\d:\d\d)[\d:.]*Z/, '$1')}`)
+      return (await runCommand(['history', `--alertmanager.url=${url}`, ...args])).stdout
     },
   })
 }
 
 type Server = Awaited<ReturnType<typeof started>>
 
+async function acknowledge(server: Server) {
+  const [{ fingerprint }] = await server.call('GET', '/api/v2/alerts')
+  await server.call('POST', '/api/tocsin/v1/acknowledgements', { fingerprints: [fingerprint], createdBy: 'ada' })
+}
+
 const escalating = { receiver: 'team', group_interval: '30m', escalate: [{ after: '10m', receiver: 'boss' }] }
 
 test.each<[string, object, (server: Server) => Promise<unknown>]>([
   ['silenced by test (test)', {}, (server) => server.silence('AlertA', 7200)],
   ['inhibited by the alert {alertname="AlertSource"}', {}, (server) => server.fire('AlertSource')],
+  ['acknowledged by ada', {}, acknowledge],
   ['muted by the time interval lunch', { mute_time_intervals: ['lunch'] }, async () => {}],
 ])('a step that is %s between two flushes has one entry', async (cause, options, suppress) => {
   await using server = await started({ receiver: 'a', routes: [{ ...escalating, ...options }] })
@@ -152,4 +161,80 @@ test('the failed resend of a dead letter counts as one attempt', async () => {
   const { integrations }: WireHistorySummary = await server.call('GET', '/api/tocsin/v1/history/summary')
   expect(server.attempts).toHaveLength(2)
   expect(integrations[0]?.failedAttempts).toBe(2)
+})
+
+test.each([
+  ['alone', 'AlertA', false],
+  ['beside a firing alert', 'AlertA AlertB', false],
+  ['under a silence', 'AlertA AlertB', true],
+])('a delivered resolution that is resent %s is not listed as unsent', async (_, names, isSilenced) => {
+  await using server = await started({ receiver: 'team', group_by: [], group_interval: '1m' })
+  const startsAt = new Date(server.now())
+  await server.fire(names)
+  await server.until(10)
+  const resolved = [{ labels: { alertname: 'AlertA' }, startsAt, endsAt: new Date(server.now()) }]
+  for (let minute = 1; minute <= 15; minute++) {
+    await server.call('POST', '/api/v2/alerts', resolved)
+    await server.until(10 + 60 * minute)
+    if (isSilenced && minute === 1) await server.silence('AlertA', 3600)
+  }
+  const query = 'filter=alertname=AlertA&kind=notification+unnecessary&kind=alerts+suppressed'
+  expect((await server.call('GET', `/api/tocsin/v1/history?${query}`)).entries).toEqual([])
+})
+
+test('an alert that ends under a silence, which ends before the next flush, was not too short', async () => {
+  await using server = await started({ receiver: 'team' })
+  await server.silence('AlertA', 1100)
+  await server.fire('AlertA')
+  await server.until(1000)
+  await server.resolve('AlertA')
+  await server.until(1500)
+  expect((await server.causes('AlertA')).at(-1)).toBe(
+    '12:20 team (webhook) was not notified of these alerts, which had been suppressed and have resolved.',
+  )
+})
+
+test('a removed acknowledgement has not run out, even if no one has given a name', async () => {
+  await using server = await started({ receiver: 'team' })
+  await server.fire('AlertA')
+  await acknowledge(server)
+  const [{ fingerprint }] = await server.call('GET', '/api/v2/alerts')
+  await server.call('DELETE', `/api/tocsin/v1/acknowledgements?fingerprint=${fingerprint}`)
+  await server.until(10)
+  expect(await server.history()).toContain('Someone removed the acknowledgement by ada.')
+})
+
+test('an alert that ends while its receiver fails was not too short', async () => {
+  await using server = await started({ receiver: 'team' }, { http: () => ({ status: 503 }) })
+  await server.fire('AlertA')
+  await server.until(1000)
+  await server.resolve('AlertA')
+  await server.until(1500)
+  expect(await server.causes('AlertA')).toEqual([
+    '12:20 team (webhook) had accepted no attempt to send these alerts before they resolved.',
+  ])
+})
+
+test.each([
+  [['cluster=eu1'], true],
+  [['cluster=eu2', 'job=db'], true],
+  [['cluster=~eu.*'], true],
+  [['cluster=eu1', 'team!=web'], true],
+  [['cluster=eu3'], false],
+  [['cluster=eu1', 'job=web'], false],
+  [['team!=web'], false],
+])('%j finds a silence by its matchers: %s', async (filter, isFound) => {
+  await using server = await started({ receiver: 'team' })
+  await server.call('POST', '/api/v2/silences', {
+    matchers: [
+      { name: 'cluster', value: 'eu1|eu2', isRegex: true },
+      { name: 'job', value: 'db', isRegex: false },
+    ],
+    startsAt: new Date(server.now()),
+    endsAt: '2026-01-05T14:00:00Z',
+    createdBy: 'ada',
+    comment: 'storm',
+  })
+  const shown = /ada created a silence: storm +\{cluster=~"eu1\|eu2", job="db"\} until 2026-01-0[56]/
+  expect(shown.test(await server.history(...filter))).toBe(isFound)
 })

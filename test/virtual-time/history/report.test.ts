@@ -315,6 +315,10 @@ test.each([
   ['a,"b"', '"a,""b"""'],
 ])('the name %s stays text in CSV', (alertname, cell) => {
   expect(
-    reportCsv({ alerts: [{ ...report.total, alertname, caused: 0, receivers: [], findings: [] }], receivers: [] }),
+    reportCsv({
+      ...report,
+      alerts: [{ ...report.total, alertname, caused: 0, unreached: 0, receivers: [], findings: [] }],
+      receivers: [],
+    }),
   ).toContain(`\nalert,${cell},`)
 })

@@ -5,6 +5,7 @@ import type {
   WireAffectedFirings,
   WireFailures,
   WireFinding,
+  WireForgotten,
   WireLabelRows,
   WireReport,
   WireReportCounts,
@@ -65,7 +66,7 @@ const objectionTexts: Readonly<Record<Objection, string>> = {
 
 /** @param localTime converts a time of the API for the reader */
 export function formatReport(report: WireReport, localTime: LocalTime, screen?: Screen): string {
-  const { total, unused, unrouted, alertCount, by } = report
+  const { total, unused, unrouted, forgotten, alertCount, by } = report
   const period = formatDuration(Math.round((Date.parse(report.to) - Date.parse(report.from)) / second) * second)
   const before = total.previous === undefined ? '' : ` (${total.previous} in the previous period)`
   const alerts = report.alerts.filter(({ findings }, rank) => rank < maxAlerts || findings.length > 0)
@@ -118,13 +119,19 @@ export function formatReport(report: WireReport, localTime: LocalTime, screen?: 
           ...unroutedLines(unrouted, localTime),
         ],
     report.failures.flatMap((failures) => failureLines(failures, localTime)),
+    forgottenLines(forgotten, localTime),
     ...alertTables,
     table(['Receiver', ...countHeader, 'Answered in time'], report.receivers.map(receiverCells), screen),
-    ...(changes.length + report.failures.length + unrouted.count === 0 ? [['No findings.']] : changes),
+    ...(changes.length + report.failures.length + unrouted.count + forgotten.count === 0
+      ? [['No findings.']]
+      : changes),
     [
       ...unused.routes.map((route) => `No alert has reached the route ${route.matchers} (${formatOrigin(route)}).`),
       ...unused.receivers.map((name) => `No alert has reached the receiver ${name}.`),
-      ...unused.silences.map(({ id, matchers }) => `No alert has matched the silence ${id} ${matchers}.`),
+      ...unused.silences.map(({ id, matchers, schedule, startsAt, ...origin }) => {
+        const name = schedule === undefined ? `silence ${id}` : `schedule ${schedule}`
+        return `No alert has matched the ${name} ${matchers}, since ${localTime(startsAt)} by ${byline(origin)}`
+      }),
     ],
   ]
   const format = (line: Line): string =>
@@ -233,6 +240,22 @@ function failureLines(failures: WireFailures, localTime: LocalTime): readonly st
     ...(missed.count > 0 ? [`  ${counted(missed.count, 'alert')} reached no one: ${names}.`] : []),
     `  The last, at ${localTime(lastAt)}: ${lastError}`,
   ]
+}
+
+function forgottenLines({ count, alerts }: WireForgotten, localTime: LocalTime): readonly string[] {
+  const lines = alerts.slice(0, maxAlerts).map(({ name, cause, since, ...origin }) => {
+    const text =
+      cause === 'silenced'
+        ? `never sent, began ${localTime(since)} under a silence`
+        : `acknowledged ${localTime(since)}`
+    return `  ${name}: ${text} by ${byline(origin)}`
+  })
+  if (count > lines.length) lines.push(`  And ${count - lines.length} more: add matchers.`)
+  return count === 0 ? [] : [`Still firing, and perhaps forgotten: ${counted(count, 'alert')}.`, ...lines]
+}
+
+function byline({ createdBy, comment }: Readonly<Record<'createdBy' | 'comment', string>>): string {
+  return comment === '' ? createdBy : `${createdBy}: ${comment}`
 }
 
 function culpritLines({ culprits, rule }: WireFinding): readonly string[] {

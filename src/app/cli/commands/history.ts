@@ -211,7 +211,7 @@ class HistoryPrinter {
     const { flags, io } = this.#invocation
     const withLocalTimes = localTimes(flags)
     const lineOf = (entry: WireHistoryEntry): string =>
-      `${singleLine(`${withLocalTimes(entryLine(entry))}  ${entryAlerts(entry)}`)}\n`
+      `${singleLine(`${withLocalTimes(entryLine(entry))}  ${entryAlerts(entry, withLocalTimes)}`)}\n`
     if (io.screen) printLines(io, entryLines(entries, this.#printed, io.screen, withLocalTimes))
     else io.stdout(entries.map(flags.output === 'json' ? jsonLine : lineOf).join(''))
     this.#printed = [...this.#printed, ...entries].slice(-200)

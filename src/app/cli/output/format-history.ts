@@ -33,17 +33,25 @@ export function entryLines(
     const text = time(entryLine({ ...entry, at: '' })).trim()
     const alert = soleAlert(entry)
     const isSame = alert && alert.fingerprint === soleAlert(entries[index - 1] ?? printed.at(-1))?.fingerprint
-    if (isSame || entry.alerts.length === 0) return screen.wrap(`${isSame ? '  ' : ''}${at}  ${text}`)
-    const title = `${at}  ${alert ? alertTitle(alert.labels) : entryAlerts(entry)}`
+    if (isSame || entryAlerts(entry, time) === '') return screen.wrap(`${isSame ? '  ' : ''}${at}  ${text}`)
+    const title = `${at}  ${alert ? alertTitle(alert.labels) : entryAlerts(entry, time)}`
     const details = [alert && labelsOf(alert).join(' '), text].flatMap((part) => (part ? `  ${part}` : []))
     const oneLine = title + details.join('')
     return (screen.fits(oneLine) ? [oneLine] : [title, ...details]).map((line) => screen.wrap(line))
   })
 }
 
-/** Names the alerts of an entry: a single one by its labels, and several by their names. Empty if it has none. */
-export function entryAlerts({ alerts, alertCount }: WireHistoryEntry): string {
+/**
+ * Names the alerts of an entry: a single one by its labels, several by their names, and those of a silence by its
+ * matchers and its end. Empty if it has none.
+ */
+export function entryAlerts(
+  { kind, alerts, alertCount, matchers, endsAt }: WireHistoryEntry,
+  time: (text: string) => string,
+): string {
   const [first] = alerts
+  if (matchers !== undefined)
+    return `{${matchers.join(', ')}}${endsAt === undefined || kind === 'silence expired' ? '' : ` until ${time(endsAt)}`}`
   if (first === undefined) return ''
   if (alertCount === 1) return String(LabelSet.fromRecord(first.labels))
   return `${alertCount} alerts: ${[...new Set(alerts.flatMap(({ labels }) => labels.alertname ?? []))].join(', ')}`

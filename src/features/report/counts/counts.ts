@@ -64,11 +64,14 @@ export class Counts {
     this.#durations.add(to - from)
   }
 
-  /** Counts how one firing was answered, if at all. */
-  addAnswer({ acknowledgedAt, silencedAt }: Answer): void {
+  /**
+   * Counts how one firing was answered, if at all.
+   * @param isUnheard whether a silence has kept it from everyone from the start, and so is no answer to it
+   */
+  addAnswer({ acknowledgedAt, silencedAt }: Answer, isUnheard = false): void {
     if (acknowledgedAt !== undefined) this.#sums.acknowledged++
     if (silencedAt !== undefined) this.#sums.silenced++
-    if (acknowledgedAt !== undefined || silencedAt !== undefined) this.#sums.answered++
+    if (acknowledgedAt !== undefined || (silencedAt !== undefined && !isUnheard)) this.#sums.answered++
   }
 
   /** What was answered from the start says nothing about how quick people are, so it is left out. */

@@ -12,30 +12,35 @@ import type { Firing } from './read-activity.ts'
 export interface SilencedPeriod extends Period {
   /** Whether the silence has no matchers but for the alert's name. */
   readonly isOfWholeRule: boolean
+  readonly createdBy: string
+  readonly comment: string
 }
 
 interface PastSilence extends SilencedPeriod {
   readonly id: string
+  readonly schedule: string | undefined
   readonly matchers: readonly Matcher[]
   hasMatched: boolean
 }
 
 export class PastSilences {
+  readonly deletedSchedules = new Set<string | undefined>()
   readonly #byId = new Map<string, PastSilence>()
   readonly #index = new MatcherIndex<PastSilence>()
 
-  /** Adds a silence, or changes its times. Its matchers cannot change. */
-  set({ silence: id, matchers = [], startsAt = '', endsAt = '' }: WireHistoryDetails): void {
+  /** Adds a silence, or changes it. Its matchers cannot change. */
+  set(details: WireHistoryDetails): void {
+    const { silence: id, matchers = [], startsAt = '', endsAt = '', createdBy = '', comment = '', schedule } = details
     if (id === undefined) return
-    const times = { from: Date.parse(startsAt), to: Date.parse(endsAt) }
+    const fields = { from: Date.parse(startsAt), to: Date.parse(endsAt), createdBy, comment }
     const known = this.#byId.get(id)
     if (known !== undefined) {
-      Object.assign(known, times)
+      Object.assign(known, fields)
       return
     }
     const parsed = matchers.map((text) => parseMatcher(text, 'utf8-strict-mode'))
     const isOfWholeRule = parsed.every(({ name }) => name === 'alertname')
-    const silence = { id, ...times, matchers: parsed, isOfWholeRule, hasMatched: false }
+    const silence = { id, schedule, ...fields, matchers: parsed, isOfWholeRule, hasMatched: false }
     this.#index.add(silence, silence.matchers, this.#byId.size)
     this.#byId.set(id, silence)
   }
@@ -52,8 +57,21 @@ export class PastSilences {
     return this.#matching(labels, period)[0]?.from
   }
 
-  unusedIn(period: Period): readonly Pick<PastSilence, 'id' | 'matchers'>[] {
-    return [...this.#byId.values()].filter((each) => !each.hasMatched && isActiveIn(each, period))
+  /**
+   * Returns the silences that have matched nothing in a period, and have not ended by `now`. The windows of a schedule
+   * count as one silence.
+   */
+  unusedIn(period: Period, now: Instant): readonly PastSilence[] {
+    const groups = Map.groupBy(this.#byId.values(), ({ id, schedule = id }) => schedule)
+    return [...groups.values()].flatMap((windows) => {
+      // A monthly schedule has no silence for most of the time.
+      const hasNotEnded = ({ from, to, schedule }: PastSilence): boolean =>
+        to > Math.max(from, now) || (schedule !== undefined && !this.deletedSchedules.has(schedule))
+      const live = windows.findLast(hasNotEnded)
+      if (!live || windows.some((each) => each.hasMatched) || !windows.some((each) => isActiveIn(each, period)))
+        return []
+      return { ...live, from: windows.reduce((first, { from }) => Math.min(first, from), live.from) }
+    })
   }
 
   #matching(labels: LabelSet, period: Period): readonly PastSilence[] {

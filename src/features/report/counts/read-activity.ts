@@ -8,6 +8,7 @@ import type { Duration, Instant } from '../../../model/time/instant.ts'
 import { isEarlyAcknowledgement } from '../../history/early-acknowledgement.ts'
 import type { HistoryKind } from '../../history/history-entry.ts'
 import type { WireHistoryDetails } from '../../history/schema.ts'
+import type { CurrentItem } from '../../simulation/api/simulation-workers.ts'
 import type { ReceiverFilter } from '../receiver-filter.ts'
 import { isAfterPeriod, type Period, type ReportQuery, type ReportSource } from '../report-source.ts'
 import { thresholds } from '../thresholds.ts'
@@ -22,6 +23,8 @@ export interface Firing {
   /** Since the end of the alert's previous firing. Infinite if that was long ago. */
   readonly gap: Duration
   acknowledgedAt: Instant | undefined
+  /** Set if the alert still fires. It has the acknowledgement in force, which may be older than the history. */
+  current?: Pick<CurrentItem, 'acknowledgement'>
   /**
    * Whether a receiver still had the alert's previous firing. `DiskFull` is sent at 10:00, resolves at 10:02, and
    * returns at 10:03. The flush at 10:05 finds nothing new, so this firing needs no notification.
@@ -62,6 +65,7 @@ export interface SentNotification {
 export interface ActivityListener {
   /** Called when a silence is created, changed or expired. */
   setSilence(silence: WireHistoryDetails): void
+  deleteSchedule(schedule: WireHistoryDetails): void
   /** Called for each firing that reaches into the period, in the order of their ends. */
   addFiring(firing: Readonly<Firing>): void
   /** Also called for notifications outside the period. */
@@ -83,6 +87,7 @@ const kinds: readonly HistoryKind[] = [
   'silence created',
   'silence changed',
   'silence expired',
+  'schedule deleted',
 ]
 
 /** An alert that has just ended. */
@@ -250,9 +255,11 @@ export async function readActivity(
   }
 
   const parseLabels = labelParser()
+  const inForce = new Map<string, CurrentItem['acknowledgement']>()
   for await (const item of current) {
     const { alerts, silence, startsAt = '' } = item
     if (silence !== undefined) listener.setSilence(item)
+    if (item.acknowledgement) for (const { fingerprint } of alerts) inForce.set(fingerprint, item.acknowledgement)
     const at = Date.parse(startsAt)
     if (at < historyStart) for (const { labels } of alerts) begin(parseLabels(labels), at)
   }
@@ -281,12 +288,15 @@ export async function readActivity(
       case 'end not sent':
       case 'alerts suppressed':
         return withhold(entry)
+      case 'schedule deleted':
+        return listener.deleteSchedule(JSON.parse(details || '{}'))
       default:
         listener.setSilence(JSON.parse(details || '{}'))
     }
   })
   evictEndsBefore(Number.POSITIVE_INFINITY)
   for (const firing of open.values()) {
+    firing.current = { acknowledgement: inForce.get(firing.labels.fingerprint) }
     if (!isAfterPeriod(query, firing.from)) listener.addFiring(firing)
     pages.forget(firing.labels, now)
   }

@@ -2,12 +2,12 @@
 
 import { isoTime } from '../../../api/tocsin/iso-time.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
-import { nameAlerts } from '../../../model/message/subject.ts'
 import type { HistoryPosition } from '../../history/history-entry.ts'
 import { entriesPerPage } from '../../simulation/replay/history-source.ts'
 import type { ReceiverFilter } from '../receiver-filter.ts'
 import type { ReportQuery, ReportSource } from '../report-source.ts'
 import type { WireFailures } from '../schema.ts'
+import { namedAlert } from './forgotten-alerts.ts'
 import type { Tally } from './tally.ts'
 
 /** More would take long, and change nothing about what has to be done. */
@@ -19,7 +19,7 @@ const maxListed = 10
 export async function readFailures(
   { history, config }: ReportSource,
   { from, to, receiver, matchers, selects }: ReportQuery & { readonly selects: ReceiverFilter },
-  tally: Pick<Tally, 'acceptedBy' | 'isUnreached'>,
+  tally: Pick<Tally, 'acceptedBy' | 'isUnreached' | 'addMissed'>,
 ): Promise<readonly WireFailures[]> {
   const found = new Map<string, Omit<WireFailures, 'missed'> & { readonly missed: Map<string, LabelSet> }>()
   const query = {
@@ -60,13 +60,8 @@ export async function readFailures(
     before = next
   }
   return Array.from(found.values(), ({ missed, ...failures }) => {
-    const alerts = [...missed.values()]
-      .slice(0, maxListed)
-      .map((labels) => ({ name: subjectOf(labels), labels: labels.toJSON() }))
+    for (const labels of missed.values()) tally.addMissed(labels)
+    const alerts = [...missed.values()].slice(0, maxListed).map(namedAlert)
     return { ...failures, missed: { count: missed.size, alerts } }
   }).sort((a, b) => a.accepted / a.attempts - b.accepted / b.attempts)
-}
-
-function subjectOf(labels: LabelSet): string {
-  return nameAlerts([{ labels, annotations: LabelSet.empty }], LabelSet.empty).subject
 }

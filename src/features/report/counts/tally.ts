@@ -2,21 +2,25 @@
 
 import type { Config } from '../../../alerting/config/config.ts'
 import { matchRoutes } from '../../../alerting/routing/route.ts'
+import { isoTime } from '../../../api/tocsin/iso-time.ts'
 import { originOf } from '../../../model/config-origin.ts'
 import { alertNameLabel, type LabelSet } from '../../../model/labels/label-set.ts'
 import { formatMatchers, matchAll } from '../../../model/matchers/matcher.ts'
 import { membersOf } from '../../../model/rota.ts'
+import { maybeSerious } from '../../../model/severity.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { WireHistoryDetails } from '../../history/schema.ts'
 import { isHeartbeat, UnroutedAlerts } from '../../simulation/unrouted-alerts.ts'
 import { isAfterPeriod, type Period, type ReportQuery } from '../report-source.ts'
 import type { WireReport } from '../schema.ts'
+import { thresholds } from '../thresholds.ts'
 import { Calendar } from './calendar.ts'
 import { Counts } from './counts.ts'
+import type { ForgottenAlert } from './forgotten-alerts.ts'
 import { LabelRows } from './label-rows.ts'
 import { type AlertOutcome, firstAnswer, outcomeOfAlert, outcomeOfPage } from './page-outcome.ts'
 import type { Page } from './pages.ts'
-import { PastSilences, timeSilenced } from './past-silences.ts'
+import { PastSilences, type SilencedPeriod, timeSilenced } from './past-silences.ts'
 import { Reach } from './reach.ts'
 import type { ActivityListener, Firing, SentNotification } from './read-activity.ts'
 import { Strip } from './strip.ts'
@@ -32,6 +36,8 @@ interface AlertRow {
   readonly strip: Strip
   readonly symptoms: Symptoms
   readonly receivers: Set<string>
+  /** The fingerprints of the alerts that the report lists as having reached no one. */
+  readonly missed: Set<string>
 }
 
 interface Accepted {
@@ -49,6 +55,7 @@ export class Tally implements ActivityListener {
   /** Of the alerts that have fired. */
   readonly labelNames = new Set<string>()
   readonly unrouted: UnroutedAlerts
+  readonly forgotten: ForgottenAlert[] = []
   readonly calendar: Calendar
   readonly reach: Reach
   readonly #options: TallyOptions
@@ -72,6 +79,10 @@ export class Tally implements ActivityListener {
     this.#silences.set(silence)
   }
 
+  deleteSchedule({ schedule }: WireHistoryDetails): void {
+    this.#silences.deletedSchedules.add(schedule)
+  }
+
   addFiring(firing: Readonly<Firing>): void {
     const { config, receiver } = this.#options
     const { labels, from, to, acknowledgedAt } = firing
@@ -91,9 +102,11 @@ export class Tally implements ActivityListener {
     symptoms.addFiring({ ...firing, targets }, silences)
     strip.mark('firings', firing)
     const answer = { acknowledgedAt, silencedAt: silences[0]?.from }
+    const hiddenBy = this.#hiddenFromStart(firing, silences)
+    this.#checkForgotten(firing, hiddenBy)
     for (const row of [this.total, ...this.#rowsOf(labels)]) {
       row.addFiring({ from, to })
-      row.addAnswer(answer)
+      row.addAnswer(answer, hiddenBy !== undefined)
       row.addTimeToAnswer(from, firstAnswer([answer]))
     }
     // A receiver's answers are counted with its pages.
@@ -168,6 +181,11 @@ export class Tally implements ActivityListener {
     )
   }
 
+  /** Notes that the report lists an alert as having reached no one. */
+  addMissed(labels: LabelSet): void {
+    this.alerts.get(labels.get(alertNameLabel))?.missed.add(labels.fingerprint)
+  }
+
   /** Returns what no alert has reached or matched. */
   unused(): WireReport['unused'] {
     const reached = new Set([...this.#notified, ...this.reach.routes.values().map(({ receiver }) => receiver)])
@@ -182,8 +200,34 @@ export class Tally implements ActivityListener {
         .map((route) => ({ ...originOf(route), matchers: formatMatchers(route.matchers), receiver: route.receiver })),
       receivers: this.#options.config.receivers.map(({ name }) => name).filter((name) => !reached.has(name)),
       silences: this.#silences
-        .unusedIn(this.#options)
-        .map(({ id, matchers }) => ({ id, matchers: formatMatchers(matchers) })),
+        .unusedIn(this.#options, this.#options.now)
+        .map(({ id, matchers, createdBy, comment, from, schedule }) => ({
+          id,
+          matchers: formatMatchers(matchers),
+          createdBy,
+          comment,
+          startsAt: isoTime(from),
+          ...(schedule !== undefined && { schedule }),
+        })),
+    }
+  }
+
+  /** Returns the silence under which a firing began, unless a receiver has got it, or may have before the history. */
+  #hiddenFromStart(firing: Readonly<Firing>, silences: readonly SilencedPeriod[]): SilencedPeriod | undefined {
+    const { from, targets, isAlreadyKnown } = firing
+    if (targets.length > 0 || isAlreadyKnown || from < this.#options.historyStart) return undefined
+    return silences.find((silence) => silence.from <= from)
+  }
+
+  #checkForgotten({ labels, from, current }: Readonly<Firing>, hiddenBy: SilencedPeriod | undefined): void {
+    if (current?.acknowledgement) {
+      const { createdAt: since, createdBy, comment } = current.acknowledgement
+      if (this.#options.now - since >= thresholds.staleAcknowledgement)
+        this.forgotten.push({ labels, cause: 'acknowledged', since, createdBy, comment })
+    } else if (current && hiddenBy && maybeSerious(labels)) {
+      const { createdBy, comment } = hiddenBy
+      this.forgotten.push({ labels, cause: 'silenced', since: from, createdBy, comment })
+      this.addMissed(labels)
     }
   }
 
@@ -200,7 +244,7 @@ export class Tally implements ActivityListener {
     // Where the history does not say what the routes did, today's routes decide.
     const isSilenced = to > from && timeSilenced(firing, silences) === to - from
     const isLost = routing ? routing === 'lost' : !isSilenced && this.unrouted.hasNoRoute(labels)
-    if (isLost) this.unrouted.add(labels, from)
+    if (isLost && this.unrouted.add(labels, from)) this.#alert(labels).missed.add(labels.fingerprint)
   }
 
   #isCounted(labels: LabelSet): boolean {
@@ -232,6 +276,7 @@ export class Tally implements ActivityListener {
       strip: new Strip(this.#options),
       symptoms: new Symptoms({ from: Math.max(from, historyStart), to }),
       receivers: new Set<string>(),
+      missed: new Set<string>(),
     }
     this.alerts.set(name, row)
     return row

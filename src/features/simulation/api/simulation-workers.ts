@@ -2,13 +2,16 @@
 // configuration can be as expensive as its author wants, so the server only supplies the history. The processes run
 // src/simulation-worker.ts.
 
+import type { AcknowledgementStore } from '../../../alerting/acknowledgements/acknowledgement-store.ts'
 import type { Config, FileText } from '../../../alerting/config/config.ts'
 import type { Environment } from '../../../alerting/config/environment-variables.ts'
 import { writeSnapshot } from '../../../alerting/config/parts/part-snapshots.ts'
 import type { ApiDeps } from '../../../api/api-deps.ts'
 import type { EntryConfig } from '../../../integrations/entry-members.ts'
+import type { Acknowledgement } from '../../../model/acknowledgement.ts'
 import { isResolvedAt } from '../../../model/alert.ts'
 import type { MatcherMode } from '../../../model/matchers/matcher-parser.ts'
+import { scheduleOf } from '../../../model/silence-annotations.ts'
 import { type Duration, type Instant, minute, second } from '../../../model/time/instant.ts'
 import type { WorkerPool } from '../../../platform/event-loop/workers/worker-pool.ts'
 import type { CallBack } from '../../../platform/event-loop/workers/worker-protocol.ts'
@@ -104,12 +107,13 @@ export interface ServerCalls<Message> extends Pick<HistoryReader, 'search' | 'sc
 /** A firing alert or a silence that a server has now. It may be older than the history. */
 export type CurrentItem = Pick<
   WireHistoryEntry,
-  'alerts' | 'annotations' | 'silence' | 'matchers' | 'startsAt' | 'endsAt'
-> & { readonly generatorURL?: string | undefined }
+  'alerts' | 'annotations' | 'silence' | 'matchers' | 'startsAt' | 'endsAt' | 'createdBy' | 'comment' | 'schedule'
+> & { readonly generatorURL?: string | undefined; readonly acknowledgement?: Acknowledgement | undefined }
 
 export interface SimulationWorkersOptions
   extends Pick<ApiDeps, 'clock' | 'alerts' | 'silences'>,
     Pick<Upload, 'mode' | 'expandsEnvironment'> {
+  readonly acknowledgements: Pick<AcknowledgementStore, 'find'>
   readonly history: HistoryReader | undefined
   readonly config: () => Config
   readonly externalURL: () => string
@@ -239,16 +243,22 @@ export class SimulationWorkers implements AsyncDisposable {
         annotations: annotations.toJSON(),
         startsAt: startsAt.text,
         generatorURL,
+        acknowledgement: this.#options.acknowledgements.find(labels.fingerprint),
       })
       if (page.length === itemsPerCall) yield page.splice(0)
     }
-    for (const { id, matchers, startsAt, endsAt } of silences.list()) {
+    for (const silence of silences.list()) {
+      const { id, matchers, startsAt, endsAt, createdBy, comment } = silence
+      const schedule = scheduleOf(silence)
       page.push({
         alerts: [],
         silence: id,
         matchers: matchers.map(String),
         startsAt: startsAt.text,
         endsAt: endsAt.text,
+        createdBy,
+        comment,
+        ...(schedule !== undefined && { schedule }),
       })
       if (page.length === itemsPerCall) yield page.splice(0)
     }

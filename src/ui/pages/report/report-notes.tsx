@@ -1,12 +1,12 @@
 // The end of the report: what no alert has used, how the report counts, and what it does not know.
 
 import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireReport } from '../../../features/report/schema.ts'
 import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { formatDuration } from '../../components/time/format-time.ts'
 import { ShortTime } from '../../components/time/times.tsx'
-import { readHistoryView, writeHistoryView } from '../history/model/history-view.ts'
 import classes from './report-page.module.css'
 
 /** More gaps are folded. */
@@ -66,17 +66,17 @@ export function Unused({ report }: { readonly report: WireReport }) {
           {t`Receiver`} <strong>{name}</strong>
         </div>
       ))}
-      {/* The history has a silence for longer than the server. */}
-      {silences.map(({ id, matchers }) => (
+      {silences.map(({ id, matchers, schedule, createdBy, comment, startsAt }) => (
         <div className={cardRow} key={id}>
-          {t`Silence`}{' '}
-          <Link
-            to="/history"
-            search={writeHistoryView({ ...readHistoryView({}), topic: 'silences', search: id, range: 'all' })}
-            className="mono"
-          >
+          {schedule === undefined ? t`Silence` : t`Schedule`}{' '}
+          <a href={schedule === undefined ? `#/silences/${id}` : `#/silences/schedules/${schedule}`} className="mono">
             {matchers}
-          </Link>
+          </a>{' '}
+          <span className="quiet">
+            <Trans>
+              since <ShortTime at={startsAt} /> by {createdBy}: {comment}
+            </Trans>
+          </span>
         </div>
       ))}
     </TitledCard>

@@ -26,6 +26,7 @@ import { readHistoryView } from '../history/model/history-view.ts'
 import { AdviceList } from './advice-list.tsx'
 import { CountTables } from './count-tables.tsx'
 import { FailureList } from './failure-list.tsx'
+import { ForgottenList } from './forgotten-list.tsx'
 import { HistoryLink } from './history-link.tsx'
 import { DayChart, WeekChart } from './report-charts.tsx'
 import { MethodNotes, Unused } from './report-notes.tsx'
@@ -113,6 +114,7 @@ export function ReportPage() {
             )}
           />
           <FailureList report={report} />
+          <ForgottenList report={report} />
           <div className={classes.overview}>
             <Headline report={report} />
             <DayChart report={report} />

@@ -39,6 +39,8 @@ const events: readonly (readonly [RegExp, string])[] = [
 const unsentCauses: ReadonlyMap<string, string> = new Map([
   [endedUnsent.first, t`resolved before group_wait elapsed`],
   [endedUnsent.later, t`resolved before it was sent`],
+  [endedUnsent.suppressed, t`resolved after it was suppressed`],
+  [endedUnsent.failed, t`resolved after failed attempts`],
 ])
 
 /**

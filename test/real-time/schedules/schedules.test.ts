@@ -51,7 +51,11 @@ test('what the command line does survives kill -9', async () => {
   expect(await tocsin(second, 'preview', id)).toMatch(/skipped.*\n(.*pending.*\n){3}(.*planned.*\n){6}$/)
   expect(await silencesOf(second)).toEqual(before)
   expect(await tocsin(second, 'skip', id, '--undo')).toContain('active')
-  await tocsin(second, 'update', id, '--cron=0 3 * * *', '--time-zone=Asia/Tokyo')
+  const update = ['update', id, '--cron=0 3 * * *', '--time-zone=Asia/Tokyo', `--alertmanager.url=${second.url}`]
+  expect(await runCommand(['schedule', ...update])).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(/^The window that was running since .* has ended\.\n$/),
+  })
   expect(await tocsin(second)).toMatch(/alertname="A" +0 3 \* \* \* \(Asia\/Tokyo\) +1h .* 18:00:00 UTC .* backup/)
   await tocsin(second, 'delete', id)
   expect(await statesOf(second)).toMatch(/^(expired,?)+$/)

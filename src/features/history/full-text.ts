@@ -15,6 +15,9 @@ const minInnerLength = 3
 /** Each way to divide the words of a search takes a query. */
 const maxWays = 4
 
+/** More words that all occur in one text are taken for a quotation of it, and are not divided, which is slow. */
+const maxDividedWords = 3
+
 /**
  * Returns a query that finds all alerts that the matchers accept, and perhaps others. Returns undefined if there is no
  * such query. The index contains the name of each label directly before its value, so the query searches for both as
@@ -66,19 +69,25 @@ export function placeWords(
   isEvent: (word: string) => boolean,
 ): readonly WordPlaces[] | undefined {
   const words = wordsIn(text)
-  let ways: readonly WordPlaces[] = [{ entry: [], alert: [], event: [] }]
-  for (const [index, word] of words.entries()) {
+  const terms = words.map((word, index) => {
     const choices = [word, ...(index < maxInnerWords ? findLongerWords(database, word) : [])]
-    const query = `(${choices.map(prefixQuery).join(' OR ')})`
-    const withWord = (way: WordPlaces, place: 'entry' | 'alert'): readonly WordPlaces[] => {
-      const queries = [...way[place], query]
+    return { word, query: `(${choices.map(prefixQuery).join(' OR ')})` }
+  })
+  const extend = (way: WordPlaces, added: readonly string[]): readonly WordPlaces[] =>
+    (['entry', 'alert'] as const).flatMap((place) => {
+      const queries = [...way[place], ...added]
       const sql = `SELECT 1 FROM ${place}_text WHERE ${place}_text MATCH ? LIMIT 1`
       return database.prepare(sql).get(queries.join(' AND ')) ? [{ ...way, [place]: queries }] : []
-    }
+    })
+  const empty: WordPlaces = { entry: [], alert: [], event: [] }
+  const allQueries = terms.map(({ query }) => query)
+  const quotations = words.length > maxDividedWords ? extend(empty, allQueries) : []
+  if (quotations.length > 0) return quotations
+  let ways: readonly WordPlaces[] = [empty]
+  for (const { word, query } of terms) {
     ways = ways
       .flatMap((way) => [
-        ...withWord(way, 'entry'),
-        ...withWord(way, 'alert'),
+        ...extend(way, [query]),
         ...(isEvent(word.toLowerCase()) ? [{ ...way, event: [...way.event, word.toLowerCase()] }] : []),
       ])
       .sort((one, other) => strayWords(one) - strayWords(other))

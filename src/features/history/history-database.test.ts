@@ -74,6 +74,8 @@ test.each<[string, Partial<HistoryQuery>, number[]]>([
   ['the same, with a matcher', { text: 'team DiskFull', matchers: [{ type: '!=', name: 'job', value: 'a' }] }, [4]],
   ['words of two alerts', { text: 'DiskFull web' }, []],
   ['a word in labels, and the event', { text: 'Fired DiskFull' }, [1]],
+  ['four words in one text', { text: 'free less fre les' }, [4, 1]],
+  ['four words in two places', { text: 'DiskFull team disk tea' }, [4]],
   ['only the event', { text: 'failed' }, [5]],
   ['text in errors', { text: 'REFUSED' }, [5]],
   ['text in comments', { text: 'database' }, [6]],

@@ -13,6 +13,8 @@ export default defineConfig({
       include: [
         '<rootDir>/src/ui',
         '<rootDir>/src/features/*/*-text.ts',
+        '<rootDir>/src/features/history/timeline/timeline-text.ts',
+        '<rootDir>/src/model/labels/name-summary.ts',
         '<rootDir>/src/model/matchers/typed-matchers.ts',
       ],
       exclude: ['**/*.test.ts'],

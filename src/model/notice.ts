@@ -1,6 +1,6 @@
 // A notice: a message from Tocsin itself, such as a reminder.
 
-import type { Alert } from './alert.ts'
+import { type Alert, withAnnotations } from './alert.ts'
 
 /**
  * The receiver gets a notice as one notification with one firing alert. It cannot be suppressed, is not repeated, and
@@ -43,6 +43,20 @@ export const noticeLabel = 'tocsin_notice'
 /** Whether an alert of a digest is a notice, and therefore not in the alert store. */
 export function isNoticeAlert({ labels }: Alert): boolean {
   return labels.has(noticeLabel)
+}
+
+const privatePrefix = 'Only for you: '
+
+/** Marks a line of a notice's description that is for its receiver alone. A fallback may be the whole team's chat. */
+export function privateLine(text: string): string {
+  return privatePrefix + text
+}
+
+/** Returns the alert of a notice without what `privateLine` has marked. */
+export function withoutPrivateLines(alert: Alert): Alert {
+  const lines = alert.annotations.get('description').split('\n')
+  const kept = lines.filter((line) => !line.startsWith(privatePrefix))
+  return kept.length === lines.length ? alert : withAnnotations(alert, [['description', kept.join('\n')]])
 }
 
 const maxQuotes = 10

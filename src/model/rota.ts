@@ -47,6 +47,8 @@ export interface Override {
    * from it.
    */
   readonly madeFor?: readonly string[]
+  /** For each of these rotas: what it covered then. */
+  readonly covered?: readonly (Coverage & { readonly rota: string })[]
   readonly createdAt: Instant
 }
 
@@ -234,6 +236,53 @@ export function changesRota(override: Override, rota: Rota, rest: readonly Overr
     return at < override.endsAt
   }
   return differsFrom(ofOthers) || (earlier.length > 0 && differsFrom([...ofOthers, ...earlier]))
+}
+
+/** How an override lies over the shifts that the rotations give its member. */
+export interface Coverage {
+  /** For how long the member would be on call during it. */
+  readonly time: Duration
+  /** At how many of its two ends a shift of the member goes on outside it. */
+  readonly cuts: number
+}
+
+/** Returns undefined if the override is longer than `maxSlots`. */
+export function coverageOf(rota: Rota, { receiver, startsAt, endsAt }: Override): Coverage | undefined {
+  const isOnCall = (at: Instant): boolean => onCallAt(rota, [], at).receiver === receiver
+  let time = 0
+  for (let at = startsAt, slots = 0; at < endsAt; slots++) {
+    if (slots === maxSlots) return undefined
+    const end = Math.min(slotAt(rota, at).endsAt, endsAt)
+    if (isOnCall(at)) time += end - at
+    at = end
+  }
+  return { time, cuts: [startsAt, endsAt].filter((at) => isOnCall(at - 1) && isOnCall(at)).length }
+}
+
+/**
+ * Whether two versions of a rota have someone else on call at any time of a period. Before its first rotation, a rota
+ * counts as having no one, as it does for hours.
+ */
+export function differDuring(one: Rota, other: Rota, { startsAt, endsAt }: Period): boolean {
+  const both = [one, other]
+  const starts = both.flatMap(({ rotations, location }) => rotations.map(({ from }) => firstInstantOf(from, location)))
+  const edges = [startsAt, ...new Set(starts.filter((at) => startsAt < at && at < endsAt))].sort((a, b) => a - b)
+  return edges.some((start, index) => {
+    const [first, second] = both.map((rota) => {
+      const rotation = rota.rotations.findLast(({ from }) => firstInstantOf(from, rota.location) <= start)
+      return (
+        rotation &&
+        JSON.stringify([rota.location.name, rota.position, rotation.from, rotation.every, rotation.receivers])
+      )
+    })
+    if (first === second || !first || !second) return first !== second
+    // Two lists of 100 members that agree for 200 slots agree forever.
+    for (let at = start, slots = 0; at < (edges[index + 1] ?? endsAt) && slots < maxSlots; slots++) {
+      if (onCallAt(one, [], at).receiver !== onCallAt(other, [], at).receiver) return true
+      at = Math.min(slotAt(one, at).endsAt, slotAt(other, at).endsAt)
+    }
+    return false
+  })
 }
 
 export function isDuring({ startsAt, endsAt }: Period, at: Instant): boolean {

@@ -121,6 +121,12 @@ const history = createRoute({
   component: lazyPage(async () => (await import('./pages/history/history-page.tsx')).HistoryPage),
 })
 
+const timeline = createRoute({
+  getParentRoute: () => root,
+  path: '/history/timeline',
+  component: lazyPage(async () => (await withRegexps(import('./pages/history/timeline-page.tsx'))).TimelinePage),
+})
+
 const report = createRoute({
   getParentRoute: () => root,
   path: '/history/report',
@@ -182,6 +188,7 @@ export function createPageRouter() {
       newSchedule,
       editSchedule,
       history,
+      timeline,
       report,
       onCall,
       routes,

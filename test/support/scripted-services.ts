@@ -1,5 +1,8 @@
 // A server in virtual time whose HTTP services and mail server answer as a test says.
 
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import type { MailResult, MailServer, OutgoingMail } from '../../src/integrations/mail.ts'
 import type { HttpResponse } from '../../src/platform/network/network.ts'
 import { ManualClock } from './manual-clock.ts'
@@ -93,6 +96,19 @@ export async function withScriptedServices(
     call,
     postYaml: async (url: string, payload: string) =>
       (await app.server.inject({ method: 'POST', url, payload, headers: { 'content-type': 'application/yaml' } })).body,
+    /** Runs a command that only reads. */
+    async command(...args: string[]) {
+      const { runCommand } = await import('./run-command.ts')
+      await using gateway = createServer(async ({ url = '' }, response) => {
+        const { statusCode, body } = await app.server.inject(url)
+        response.writeHead(statusCode).end(body)
+      })
+      await once(gateway.listen(0, '127.0.0.1'), 'listening')
+      return await runCommand([
+        ...args,
+        `--alertmanager.url=http://127.0.0.1:${(gateway.address() as AddressInfo).port}`,
+      ])
+    },
     now: () => clock.now(),
     until: (second: number) => clock.advanceTo(start + second * 1000),
     /** The names begin with `Alert`. */
@@ -110,8 +126,9 @@ export async function withScriptedServices(
       await write(next)
       await call('POST', '/-/reload')
     },
-    async restart() {
+    async restart(next?: typeof config) {
       await close()
+      if (next) await write(next)
       app = await open()
     },
     async [Symbol.asyncDispose]() {

@@ -122,6 +122,7 @@ const overrideEntries = {
   ...v.entriesFromList(['comment', 'removedBy'], v.exactOptional(v.string())),
   ...v.entriesFromList(['startsAt', 'endsAt', 'createdAt'], storedInstant),
   madeFor: v.exactOptional(names),
+  covered: v.exactOptional(v.array(v.object({ rota: v.string(), time: v.number(), cuts: v.number() }))),
 }
 
 const matcher = v.object({ type: v.picklist(['=', '!=', '=~', '!~']), name: v.string(), value: v.string() })

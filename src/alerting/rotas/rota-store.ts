@@ -8,6 +8,7 @@ import {
   appliedOverrides,
   type Bounds,
   changesRota,
+  coverageOf,
   dutyAt,
   groupByMember,
   isDuring,
@@ -39,7 +40,7 @@ const maxCachedDuties = 8
 /** Revisions count seconds from here, because a calendar has only 31 bits for them. */
 const firstRevisionAt: Instant = Date.UTC(2026, 0)
 
-export type OverrideInput = Omit<Override, 'id' | 'createdAt' | 'madeFor'>
+export type OverrideInput = Omit<Override, 'id' | 'createdAt' | 'madeFor' | 'covered'>
 
 interface Refusal {
   readonly refusal: string
@@ -288,7 +289,12 @@ export class RotaStore {
         .find(Boolean)
     if (refusal !== undefined) return { refusal }
     const scope = bounds && { scope: [...this.rotasWithin(bounds)] }
-    const written = this.#records.write({ ...override, ...scope, madeFor: this.rotasChangedBy(override) })
+    const madeFor = this.rotasChangedBy(override)
+    const covered = madeFor.flatMap((rota) => {
+      const coverage = coverageOf(this.#rotas.get(rota) as Rota, override) // It has changed that rota.
+      return coverage === undefined ? [] : { rota, ...coverage }
+    })
+    const written = this.#records.write({ ...override, ...scope, madeFor, covered })
     return { override, written, isKept: false }
   }
 

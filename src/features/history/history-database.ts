@@ -33,6 +33,8 @@ import { lookUpScanned, scanHistory } from './scan-history.ts'
 import type { WireHistoryDetails, WirePastAlerts, WirePastLabels } from './schema.ts'
 import { searchHistory } from './search-history.ts'
 import { summarizeHistory } from './summarize-history.ts'
+import { readTimeline } from './timeline/read-timeline.ts'
+import type { WireTimeline } from './timeline/schema.ts'
 
 export interface HistoryDatabaseOptions extends HistoryFile {
   readonly clock: Pick<Clock, 'now'>
@@ -157,6 +159,11 @@ export class HistoryDatabase implements Disposable {
   summarize(query: HistorySummaryQuery): HistorySummary {
     this.#indexForReader()
     return summarizeHistory(this.#database, query, this.#clock)
+  }
+
+  timeline(query: HistorySummaryQuery): WireTimeline {
+    this.#indexForReader()
+    return readTimeline(this.#database, query, this.#clock)
   }
 
   pastAlerts(matchers: NonNullable<HistoryQuery['matchers']>): WirePastAlerts {

@@ -11,6 +11,7 @@ import type {
   WirePastAlerts,
   WirePastLabels,
 } from './schema.ts'
+import type { WireTimeline } from './timeline/schema.ts'
 
 /** The reason of a `notification unnecessary` if another instance of the cluster has sent the notification. */
 export const sentByOther = 'sent by another member'
@@ -44,6 +45,10 @@ export interface RecordedDetails extends WireHistoryDetails {
    * file.
    */
   readonly ended?: readonly Fingerprint[]
+  /** Of a notification whose reason does not say it: those of its alerts that were new to the integration. */
+  readonly added?: readonly Fingerprint[]
+  /** Of a notification to a step: the ids of the steps that followed it in its route. */
+  readonly laterSteps?: readonly string[]
 }
 
 /**
@@ -221,6 +226,9 @@ export interface ScannedColumns {
   readonly integration: readonly (string | null)[]
   /** Of a notification: see `RecordedDetails.ended`. */
   readonly ended: readonly (readonly Fingerprint[] | null)[]
+  /** Of a notification: its new alerts, or true if all firing ones are. Null if the entry does not say. */
+  readonly added: readonly (readonly Fingerprint[] | true | null)[]
+  readonly laterSteps: readonly (readonly string[] | null)[]
   /**
    * As JSON. Only of entries without alerts and without a group, of acknowledgements, and of alerts whose receiver has
    * no integrations.
@@ -293,6 +301,8 @@ export interface HistoryStore extends AsyncDisposable {
    */
   lookUp(query: ScannedIds): Promise<readonly string[]>
   summarize(query: HistorySummaryQuery): Promise<HistorySummary>
+  /** Folds the entries of a period into a few lines. */
+  timeline(query: HistorySummaryQuery): Promise<WireTimeline>
   /** Finds the alerts that matchers would have matched. */
   pastAlerts(matchers: NonNullable<HistoryQuery['matchers']>): Promise<WirePastAlerts>
   /** Counts the labels of the newest alerts, and of older ones with words that start like one of the texts. */

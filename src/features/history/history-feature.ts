@@ -20,6 +20,7 @@ import type { HistoryCopy, HistoryFile, HistoryStore } from './history-entry.ts'
 import { HistoryRecorder } from './history-recorder.ts'
 import { historyRoutes } from './history-routes.ts'
 import { HistoryThread } from './history-thread.ts'
+import { laterStepsOf } from './later-steps.ts'
 import { recordReceivedNotifications } from './received-notifications.ts'
 import { type HistoryInstance, type HistoryReader, searchableHistory } from './searchable-history.ts'
 import { waitingForBackup } from './waiting-for-backup.ts'
@@ -74,7 +75,16 @@ export function historyFeature(needs: Needs): Contribution & HistoryAccess {
   const isClustered = expectsOtherInstances(needs.options)
   const { hasPayloads } = file
   const recorder = opened.use(
-    new HistoryRecorder({ clock, bus, store, configText, configFiles, hasPayloads, rotas: coordinator.rotas }),
+    new HistoryRecorder({
+      clock,
+      bus,
+      store,
+      configText,
+      configFiles,
+      hasPayloads,
+      rotas: coordinator.rotas,
+      laterStepsOf: (path) => laterStepsOf(path, coordinator),
+    }),
   )
   const { queue } = recorder
   queue.add(clock.now(), 'server started', isClustered ? { details: { isClustered } } : {})

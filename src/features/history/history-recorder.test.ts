@@ -30,6 +30,7 @@ function setUp({ lastId = 0 } = {}) {
     search: async () => ({ entries: [] }),
     scan: async () => Promise.reject(new Error('not used')),
     lookUp: async () => [],
+    timeline: async () => Promise.reject(new Error('not used')),
     summarize: async () => Promise.reject(new Error('not used')),
     pastAlerts: async () => Promise.reject(new Error('not used')),
     pastLabels: async () => ({ labels: {} }),
@@ -45,6 +46,7 @@ function setUp({ lastId = 0 } = {}) {
     configFiles: () => new Map(),
     hasPayloads: true,
     rotas: { dutyAt: () => undefined },
+    laterStepsOf: () => ({}),
   })
   const open = (groupKey: string): void => bus.emit({ type: 'group opened', groupKey, receiver: 'a', groups: 1 })
   const fire = (alertname: string, summary = ''): void => {

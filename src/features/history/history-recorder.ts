@@ -3,7 +3,7 @@
 import { type ConfigFiles, changedFiles } from '../../alerting/config/config-files.ts'
 import type { RotaStore } from '../../alerting/rotas/rota-store.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
-import { fallbackFor, isFromOutbox } from '../../model/delivery-path.ts'
+import { type DeliveryPath, fallbackFor, isFromOutbox, pathOfKey } from '../../model/delivery-path.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import { type IntegrationRef, integrationFields, integrationName } from '../../model/integration-name.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
@@ -48,6 +48,7 @@ export interface HistoryRecorderOptions extends HistoryQueueOptions {
   /** Whether to record what is sent to the integrations. */
   readonly hasPayloads: boolean
   readonly rotas: Pick<RotaStore, 'dutyAt'>
+  readonly laterStepsOf: (path: DeliveryPath) => Pick<RecordedDetails, 'laterSteps'>
 }
 
 /**
@@ -104,7 +105,7 @@ export class HistoryRecorder implements AsyncDisposable {
         this.#explained.add(alerts, group, 'done')
         for (const alert of alerts) this.#recordExpiry(alert)
       },
-      ...recordInterventions((kind, fields) => this.#record(kind, fields)),
+      ...recordInterventions((kind, fields) => this.#record(kind, fields), options.clock),
       'alerts refused': ({ period }) => this.#refused(period),
       'group opened': ({ groupKey, receiver, isContinued }) => {
         if (!isContinued) this.#record('group opened', { groupKey, receiver })
@@ -122,7 +123,8 @@ export class HistoryRecorder implements AsyncDisposable {
           annotations: textPairsOf(alert.annotations),
         }),
       'notification held': ({ type, integration, groupKey, alerts, reason, until }) => {
-        const details = { reason, dueAt: timestampOf(until).text, ended: endedAmong(alerts) }
+        const steps = options.laterStepsOf(pathOfKey(groupKey))
+        const details = { reason, dueAt: timestampOf(until).text, ended: endedAmong(alerts), ...steps }
         this.#record(type, { groupKey, ...integrationFields(integration), alerts: referencesTo(alerts), details })
       },
       'end not sent': ({ type, integration, groupKey, alerts }) =>
@@ -179,6 +181,8 @@ export class HistoryRecorder implements AsyncDisposable {
       attempts,
       took,
       ended,
+      ...(event.added && { added: [...event.added] }),
+      ...(path.step && this.#options.laterStepsOf(path)),
       ...(insteadOf !== undefined && { insteadOf }),
       ...(failed !== undefined && { fallbackFor: failed }),
       ...(problem && { error: problem.error }),
@@ -440,7 +444,8 @@ export class HistoryRecorder implements AsyncDisposable {
   }
 
   /** Records a failed attempt that is retried. Other entries record the success, or the final failure. */
-  #attempted({ integration, groupKey, alerts, attempt, error, retry, took }: EventOf<'notification attempted'>): void {
+  #attempted(event: EventOf<'notification attempted'>): void {
+    const { integration, groupKey, alerts, attempt, error, retry, took, isSkipped } = event
     if (error === undefined || retry !== true) return
     this.#explained.add(alerts, { groupKey, receiver: integration.receiver }, 'failed')
     this.#recordRepeatable({
@@ -452,7 +457,7 @@ export class HistoryRecorder implements AsyncDisposable {
       fields: () => ({
         ...integrationFields(integration),
         alerts: referencesTo(alerts),
-        details: { error, took, ended: endedAmong(alerts) },
+        details: { error, took, ended: endedAmong(alerts), ...(isSkipped && { isSkipped }) },
       }),
     })
   }

@@ -18,9 +18,9 @@ import {
 import { alertParameters, parseFilter } from '../../api/v2/matcher-parameters.ts'
 import * as w from '../../api/wire.ts'
 import { pathOfKey } from '../../model/delivery-path.ts'
-import { type Duration, day, minute, second } from '../../model/time/instant.ts'
+import { type Duration, day, type Instant, minute, second } from '../../model/time/instant.ts'
 import { idBaseOf } from './entry-ids.ts'
-import type { HistoryPage, HistoryPosition, HistoryQuery, StoredEntry } from './history-entry.ts'
+import type { HistoryPage, HistoryPosition, HistoryQuery, HistorySummaryQuery, StoredEntry } from './history-entry.ts'
 import { historyText } from './history-text.ts'
 import { type CauseNames, nameCauses } from './name-causes.ts'
 import {
@@ -33,6 +33,7 @@ import {
   WirePayload,
 } from './schema.ts'
 import type { HistoryReader } from './searchable-history.ts'
+import { WireTimeline } from './timeline/schema.ts'
 
 const maxLimit = 1000
 
@@ -144,6 +145,25 @@ export function historyRoutes(history: HistoryReader | undefined, api: ApiDeps):
         history
           ? summaries.get(request.url, () => summarize(history, request, api), request.releaseSlot)
           : historyIsOff,
+    }),
+    defineRoute({
+      method: 'GET',
+      path: '/history/timeline',
+      permission: 'read',
+      summary: 'Fold the entries of a period into a few lines that say what happened',
+      query: { ...summaryParameters, to: timeParameter('The end. By default, now.') },
+      responses: {
+        200: { description: 'The timeline', schema: WireTimeline },
+        400: invalidRequest,
+        404: withoutHistory,
+      },
+      async handle(request) {
+        if (history === undefined) return historyIsOff
+        const query = await summaryQueryOf(request, api.clock.now(), api)
+        if ('status' in query) return query
+        if (query.from > query.to) return errorResponse(400, '`from` must be in the past, and before `to`')
+        return { json: await history.timeline(query) }
+      },
     }),
     defineRoute({
       method: 'GET',
@@ -285,23 +305,36 @@ async function* historyLines(history: HistoryReader, query: HistoryQuery): Async
   } while (before !== undefined)
 }
 
-async function summarize(
-  history: HistoryReader,
-  { query, rawQuery }: TocsinRequest<w.Values<typeof summaryParameters>>,
+type SummaryRequest = TocsinRequest<w.Values<typeof summaryParameters>>
+
+/** @param latest the default of `to`, and its limit */
+async function summaryQueryOf(
+  { query, rawQuery }: SummaryRequest,
+  latest: Instant,
   api: ApiDeps,
-): Promise<TocsinResponse<WireHistorySummary>> {
+): Promise<HistorySummaryQuery | ApiResponse> {
   const matchers = await parseFilter(rawQuery, api)
   if (!matchers.ok) return matchers.response
-  const latest = Math.ceil(api.clock.now() / summaryInterval) * summaryInterval
   const to = Math.min(query.to ?? latest, latest)
   const { from = to - day, receiver } = query
-  if (from > to || to - from > maxSummary) return errorResponse(400, '`from` must be at most 7 days before `to`')
-  const { firstHour, ...summary } = await history.summarize({
+  return {
     from,
     to,
     ...(receiver && { receiver, mayBeRota: mayBeRota(receiver, api) }),
     matchers: matchers.value.map(({ type, name, value }) => ({ type, name, value })),
-  })
+  }
+}
+
+async function summarize(
+  history: HistoryReader,
+  request: SummaryRequest,
+  api: ApiDeps,
+): Promise<TocsinResponse<WireHistorySummary>> {
+  const query = await summaryQueryOf(request, Math.ceil(api.clock.now() / summaryInterval) * summaryInterval, api)
+  if ('status' in query) return query
+  if (query.from > query.to || query.to - query.from > maxSummary)
+    return errorResponse(400, '`from` must be at most 7 days before `to`')
+  const { firstHour, ...summary } = await history.summarize(query)
   return { json: { ...summary, from: isoTime(summary.from), firstHour: isoTime(firstHour) } }
 }
 

@@ -55,6 +55,10 @@ export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<Wire
       return t`${someone} removed the override in which ${replacedBy} covers for ${receiver}.`
     case 'shift began':
       return t`${receiver} went on call for the ${rota} rota.`
+    case 'rota edited':
+      return entry.rotation === undefined
+        ? t`An edit of the configuration changed past shifts and hours of the ${rota} rota.`
+        : t`An edit of the configuration changed past shifts and hours of the ${rota} rota. To keep them, undo the edit, and add this rotation: ${entry.rotation}`
     case 'dead letter resent':
       return t`${someone} asked to resend a dead letter to ${target}.`
     case 'dead letter discarded':

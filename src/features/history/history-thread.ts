@@ -103,6 +103,7 @@ export class HistoryThread implements HistoryStore {
   readonly scan = this.#reader('scan')
   readonly lookUp = this.#reader('lookUp')
   readonly summarize = this.#reader('summarize')
+  readonly timeline = this.#reader('timeline')
   readonly pastAlerts = this.#reader('pastAlerts')
   readonly pastLabels = this.#reader('pastLabels')
   readonly configAt = this.#reader('configAt')

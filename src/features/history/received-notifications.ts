@@ -7,6 +7,7 @@ import { integrationFields } from '../../model/integration-name.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { Services } from '../feature.ts'
+import { laterStepsOf } from './later-steps.ts'
 import type { HistoryQueue } from './queue/history-queue.ts'
 
 type Sources = Pick<Services, 'clock' | 'alerts' | 'coordinator' | 'notificationLog'>
@@ -35,6 +36,7 @@ export function recordReceivedNotifications(queue: Pick<HistoryQueue, 'add'>, so
           isSentByOther: true,
           by: sender === undefined ? [] : [sender],
           ended: own.flatMap(({ alertStatus, fingerprint }) => (alertStatus === 'resolved' ? fingerprint : [])),
+          ...laterStepsOf(last.path, sources.coordinator),
           ...(!last.has('firing') && { reason: 'all alerts resolved' }),
           ...(first?.state === 'held' && { dueAt: timestampOf(first.dueAt).text }),
         },

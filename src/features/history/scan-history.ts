@@ -20,6 +20,9 @@ const inPage = '(e.at, e.id) > (:fromAt, :fromId) AND (e.at, e.id) <= (:toAt, :t
 const hasDetails = `alert_count = 0 AND group_key IS NULL OR kind = 'alert acknowledged'
   OR kind = 'alerts suppressed' AND details ->> 'reason' IS '${noIntegrations}'`
 
+const added = `ifnull(details -> 'added', CASE details ->> 'reason'
+  WHEN 'first notification' THEN 'true' WHEN 'repeat interval elapsed' THEN '[]' WHEN 'some alerts resolved' THEN '[]' END)`
+
 /** Returns the next entries after a position. A page may be empty although more follow. */
 export function scanHistory(database: Database.Database, { kinds, after, to }: HistoryScan): ScannedPage {
   const next = endOfPage(database, after, to)
@@ -35,6 +38,8 @@ export function scanHistory(database: Database.Database, { kinds, after, to }: H
       ',"receiver":', json_group_array(receiver),
       ',"integration":', json_group_array(integration),
       ',"ended":', json_group_array(json(iif(kind IN ('notification sent', 'notification held'), details -> 'ended'))),
+      ',"added":', json_group_array(json(iif(kind = 'notification sent', ${added}))),
+      ',"laterSteps":', json_group_array(json(iif(kind IN ('notification sent', 'notification held'), details -> 'laterSteps'))),
       ',"details":', json_group_array(iif(${hasDetails}, details)), '}')
     FROM ${entries} LEFT JOIN entry_alerts sole ON sole.entry = iif(alert_count = 1, e.id)
     WHERE ${inPage} AND kind IN (${kinds.map(() => '?')})`)

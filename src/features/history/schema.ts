@@ -20,6 +20,8 @@ export const historyKinds = [
   'override removed',
   /** Another member of a rota is on call. `receiver` is that member. */
   'shift began',
+  /** A new configuration has changed who was on call in the past. */
+  'rota edited',
   'group opened',
   'group closed',
   /**
@@ -70,7 +72,7 @@ export const historyKinds = [
 ] as const
 
 /** What an entry says besides the fields that all entries have. It is stored in this form. */
-const details = w.object({
+export const WireHistoryDetails = w.object({
   startsAt: w.optional(w.time, 'Of an alert: when it started firing, and when it ended. Of a silence or an override: when it starts and ends.'),
   endsAt: w.optional(w.time),
   annotations: w.optional(w.map(w.text)),
@@ -89,13 +91,16 @@ const details = w.object({
     w.boolean,
     'Present if a notification has failed because a later flush has ended its retries, or because it had only one attempt. Its attempts have entries of their own.',
   ),
+  isSkipped: w.optional(w.boolean, 'Present if an attempt was not made, because its service was paused after another one had failed.'),
+  acknowledgedAt: w.optional(w.time, 'When the acknowledgement was made, if that was earlier, as for an alert that joins an acknowledged group.'),
   hasArrivedEnded: w.optional(w.boolean, 'Present if the server did not know a resolved alert as firing.'),
   isClustered: w.optional(w.boolean, 'Present if the server was started with peers or a cluster engine.'),
   dueAt: w.optional(w.time, 'When the digest is due into which a notification went. Of suppressed alerts: when the escalation step that they were waiting for was due.'),
   fallback: w.optional(w.text, 'The fallback that has begun or ceased to stand in.'),
   escalatedFrom: w.optional(w.text, 'Of a notification by an escalation step: the receiver of the route.'),
   fallbackFor: w.optional(w.text, 'Of a notification to a fallback: the receiver for which it was meant.'),
-  rota: w.optional(w.text, 'The rota in which a shift has begun.'),
+  rota: w.optional(w.text, 'The rota in which a shift has begun, or whose past was edited. In a timeline, also the rota through which a member was notified.'),
+  rotation: w.optional(w.text, 'Of an edited rota: the rotation that would make the same change from the next handover on, in YAML.'),
   onCall: w.optional(w.text, 'Of suppressed alerts whose `receiver` is a rota: the member who was on call.'),
   replacedBy: w.optional(w.text, 'Of an override: the member who replaces `receiver`.'),
   silence: w.optional(w.text, 'The id of a silence.'),
@@ -118,21 +123,23 @@ const details = w.object({
   changedFiles: w.optional(w.list(w.text), 'The files and resources that a reload has changed, added or removed. Absent at a start.'),
   hash: w.optional(w.number, 'The value that the metric alertmanager_config_hash had with this configuration.'),
 })
-export type WireHistoryDetails = w.Json<typeof details>
+export type WireHistoryDetails = w.Json<typeof WireHistoryDetails>
+
+export const WireHistoryKind = w.named('HistoryKind', undefined, v.picklist(historyKinds))
 
 export const WireHistoryEntry = w.component('HistoryEntry', 'Something that has happened. Which fields are present depends on the kind.', {
   id: w.about(w.number, 'Grows with each entry. Unless clustering is off, its leading digits say which replica has the entry.'),
   at: w.time,
   until: w.optional(w.time, 'When the event last happened. An entry also stands for its repetitions. Absent if the event happened once.'),
   times: w.optional(w.number, 'How often the event happened. Absent if it happened once.'),
-  kind: w.named('HistoryKind', undefined, v.picklist(historyKinds)),
+  kind: WireHistoryKind,
   text: w.about(w.text, 'What has happened, in one sentence.'),
   groupKey: w.optional(w.text),
   receiver: w.optional(w.text),
   integration: w.optional(w.text, 'The name and the index of the integration, such as `webhook[0]`.'),
   alerts: w.about(w.list(w.object({ fingerprint: w.text, labels: w.map(w.text) })), 'The first alerts that the entry is about, with their labels.'),
   alertCount: w.about(w.number, 'The number of all alerts that the entry is about.'),
-  ...details.entries,
+  ...WireHistoryDetails.entries,
   byNames: w.optional(
     w.list(w.text),
     'For each item of `by`: the labels of the inhibiting alert, the author and comment of the silence, or else the item itself. Absent if none was found, and with `format=jsonl`.',

@@ -149,7 +149,7 @@ function registerMatchers(database: Database.Database, matchers: readonly Matche
  * Whether a silence names values that a filter accepts. `cluster=eu1` finds `{cluster=~"eu1|eu2", job="db"}`, but not
  * `{job="db"}`, although that applies in eu1 too.
  */
-function namesLabels(silence: readonly string[], filter: readonly Matcher[]): boolean {
+export function namesLabels(silence: readonly string[], filter: readonly Matcher[]): boolean {
   const own = silence.map((text) => parseMatcher(text, 'utf8-strict-mode'))
   const valuesOf = ({ name }: Matcher) => own.find((each) => each.name === name && each.onlyValues)?.onlyValues
   return filter.some(valuesOf) && filter.every((each) => (valuesOf(each) ?? ['']).some((value) => each.matches(value)))
@@ -469,7 +469,7 @@ interface AlertRow {
 
 function storedEntry(row: EntryRow, alerts: readonly AlertRow[], searched: string | undefined): StoredEntry {
   const { groupKey, receiver, integration, details: json, hasPayload, ...fields } = row
-  const { ended, ...details } = JSON.parse(json ?? '{}') as RecordedDetails
+  const { ended, added, laterSteps, ...details } = JSON.parse(json ?? '{}') as RecordedDetails
   return {
     ...fields,
     hasPayload: hasPayload === 1,

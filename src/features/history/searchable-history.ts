@@ -10,7 +10,7 @@ import type { HistoryQueue } from './queue/history-queue.ts'
 
 /** The methods of a store that only read. */
 export type ReadingMethod =
-  'search' | 'scan' | 'lookUp' | 'summarize' | 'pastAlerts' | 'pastLabels' | 'configAt' | 'payloadOf'
+  'search' | 'scan' | 'lookUp' | 'summarize' | 'timeline' | 'pastAlerts' | 'pastLabels' | 'configAt' | 'payloadOf'
 
 /** What readers can ask of the history. */
 export interface HistoryReader extends Pick<HistoryStore, ReadingMethod> {
@@ -61,6 +61,7 @@ export function searchableHistory(store: HistoryStore, queue: HistoryQueue, inst
       await queue.flush()
       return store.configAt(time).catch(unreadable)
     },
+    timeline: (query) => queue.flush().then(() => store.timeline(query).catch(unreadable)),
     pastAlerts: (matchers) => queue.flush().then(() => store.pastAlerts(matchers).catch(unreadable)),
     pastLabels: (near) => queue.flush().then(() => store.pastLabels(near).catch(unreadable)),
     lookUp: (query) => store.lookUp(query).catch(unreadable),

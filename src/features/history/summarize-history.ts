@@ -2,10 +2,10 @@
 // each integration was, and the alerts that fired again and again.
 
 import type Database from 'better-sqlite3'
-import { LabelSet } from '../../model/labels/label-set.ts'
-import { Matcher, matchAll } from '../../model/matchers/matcher.ts'
+import { Matcher } from '../../model/matchers/matcher.ts'
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
+import { alertReader, type CountedAlert } from './alert-reader.ts'
 import {
   type HistoryKind,
   type HistorySummary,
@@ -32,14 +32,6 @@ interface Row {
   readonly took: number | null
   /** The ids of the entry's alerts, separated by commas. Null if there are none. */
   readonly alerts: string | null
-}
-
-interface SummarizedAlert {
-  readonly fingerprint: string
-  readonly name: string
-  readonly severity: string
-  /** Whether the alert matches the matchers of the query. */
-  readonly isCounted: boolean
 }
 
 /**
@@ -82,30 +74,6 @@ export function summarizeHistory(
   return summary.build(from)
 }
 
-/**
- * Returns a function that reads an alert by its id. It remembers the alerts, because most of them occur in many
- * entries.
- */
-function alertReader(database: Database.Database, matchers: readonly Matcher[]): (id: string) => SummarizedAlert {
-  const find = database.prepare<[string], Omit<SummarizedAlert, 'isCounted'> & { readonly labels: string }>(
-    `SELECT fingerprint, iif(labels = '', '{}', labels) AS labels,
-      iif(labels = '', '', coalesce(labels ->> 'alertname', '')) AS name,
-      iif(labels = '', '', coalesce(labels ->> 'severity', '')) AS severity
-    FROM alerts WHERE id = ?`,
-  )
-  const known = new Map<string, SummarizedAlert>()
-  return (id) => {
-    const cached = known.get(id)
-    if (cached !== undefined) return cached
-    const { labels, ...found } = find.get(id) ?? { fingerprint: '', labels: '{}', name: '', severity: '' }
-    // A label set is only made if it is needed, because that takes longer than everything else here.
-    const isCounted = matchers.length === 0 || matchAll(matchers, LabelSet.fromRecord(JSON.parse(labels)))
-    const alert = { ...found, isCounted }
-    known.set(id, alert)
-    return alert
-  }
-}
-
 class SummaryBuilder {
   readonly #firstHour: number
   readonly #hours: number
@@ -120,7 +88,7 @@ class SummaryBuilder {
     this.#hours = Math.ceil(to / hour) - this.#firstHour
   }
 
-  add({ at, times, kind, receiver, integration, took }: Row, alerts: readonly SummarizedAlert[]): void {
+  add({ at, times, kind, receiver, integration, took }: Row, alerts: readonly CountedAlert[]): void {
     if (kind === 'alert firing') {
       for (const alert of alerts) this.#addFiring(alert, at)
       return
@@ -144,7 +112,7 @@ class SummaryBuilder {
     for (const name of new Set(alerts.map(({ name }) => name))) this.#countIn(this.#notifications, name, at)
   }
 
-  #addFiring({ fingerprint, name, severity }: SummarizedAlert, at: Instant): void {
+  #addFiring({ fingerprint, name, severity }: CountedAlert, at: Instant): void {
     const known = this.#starts.get(fingerprint)
     if (known === undefined) this.#starts.set(fingerprint, { name, times: [at] })
     else known.times.push(at)

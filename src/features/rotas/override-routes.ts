@@ -9,7 +9,7 @@ import { notOnDisk, unwrittenChange } from '../../api/response/record-responses.
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { defineRoute, type TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
 import * as w from '../../api/wire.ts'
-import type { Bounds, Override } from '../../model/rota.ts'
+import { type Bounds, coverageOf, type Override } from '../../model/rota.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { Services } from '../feature.ts'
 import { WireOverride, WirePostableOverride } from './schema.ts'
@@ -130,6 +130,14 @@ export function lostRotas({ madeFor = [], bounds }: Override, store: RotaStore):
 function effectOf(override: Override, store: RotaStore): Pick<WireOverride, 'rotas' | 'formerRotas'> {
   const rotas = store.rotasChangedBy(override)
   const within = store.rotasWithin(override.bounds)
-  const formerRotas = override.madeFor?.filter((name) => within.has(name) && !rotas.includes(name)) ?? []
+  // An override covers Monday to Monday, and a new rotation moves the member's week to begin on Wednesday.
+  const coversLess = (name: string): boolean => {
+    const rota = store.all.get(name)
+    const before = override.covered?.find(({ rota }) => rota === name)
+    const now = rota && before && coverageOf(rota, override)
+    return before !== undefined && now !== undefined && (now.time < before.time || now.cuts > before.cuts)
+  }
+  const formerRotas =
+    override.madeFor?.filter((name) => within.has(name) && (!rotas.includes(name) || coversLess(name))) ?? []
   return { rotas, ...(formerRotas.length > 0 && { formerRotas }) }
 }

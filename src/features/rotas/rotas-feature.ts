@@ -8,12 +8,15 @@ import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import { gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { explainRotas } from './explain-rotas.ts'
+import { type HandoverSources, handoversRoute } from './handovers.ts'
 import { listOverrides, lostRotas, overrideRoutes, wireOverride } from './override-routes.ts'
+import { RotaEdits } from './rota-edits.ts'
 import { WireRotas } from './schema.ts'
 import { isOutdatedShift, ShiftNotices } from './shift-notices.ts'
 import { shiftsRoute } from './shifts-route.ts'
 
-type Needs = Pick<Services, 'clock' | 'bus' | 'logger' | 'scheduler' | 'capacity' | 'coordinator' | 'membership'>
+type Needs = HandoverSources &
+  Pick<Services, 'bus' | 'logger' | 'scheduler' | 'capacity' | 'membership' | 'records' | 'externalURL'>
 
 interface Reassignment extends Readonly<Record<'rota' | 'receiver' | 'previous', string>> {
   readonly at: Instant
@@ -68,7 +71,7 @@ export function rotasFeature(needs: Needs): Contribution {
     }
   }
   return {
-    routes: [shiftsRoute(needs), ...overrideRoutes(rotas, needs)],
+    routes: [shiftsRoute(needs, new RotaEdits(needs)), handoversRoute(needs), ...overrideRoutes(rotas, needs)],
     metrics: [onCall],
     explanation: { explain: (labels, at) => ({ sentences: explainRotas(labels, at, coordinator) }) },
     operation: {
@@ -99,6 +102,11 @@ export function rotasFeature(needs: Needs): Contribution {
       'shift began': ({ rota, receiver }) => logger.info('Another member is on call', { rota, receiver }),
       'shift reassigned': ({ rota, receiver, previous }) =>
         logger.warn('A reload has changed who is on call now', { rota, receiver, previous }),
+      'rota edited': ({ rota, rotation }) =>
+        logger.warn(
+          `The configuration has changed past shifts and hours of a rota. To keep them, undo the edit${rotation ? ', and add this rotation' : ''}`,
+          { rota, rotation },
+        ),
       'override changed': ({ change, author, override: { id, receiver, by, createdBy, endsAt } }) =>
         logger.info(`Override ${change}`, { id, receiver, by, createdBy, author, endsAt: timestampOf(endsAt).text }),
       'config loaded': () => void warnOfOverrides(),

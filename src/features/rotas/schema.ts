@@ -5,6 +5,7 @@ import { comment } from '../../api/tocsin/comment.ts'
 import { WireBounds } from '../../api/tocsin/schema.ts'
 import * as w from '../../api/wire.ts'
 import { parseTimestamp } from '../../model/time/timestamp.ts'
+import { WireNameSummary } from '../history/timeline/schema.ts'
 
 export const WireShift = w.component('Shift', 'A time in which one member of a rota is on call.', {
   rota: w.text,
@@ -12,9 +13,34 @@ export const WireShift = w.component('Shift', 'A time in which one member of a r
   insteadOf: w.optional(w.text, 'The member whose shift it is, if an override has replaced that member.'),
   startsAt: w.time,
   endsAt: w.about(w.time, 'Not included. If no one else is ever on call, the shift is cut to the requested time.'),
+  editedAt: w.optional(w.time, 'When an edit of the configuration last changed who had been on call in this rota during the requested period. Absent once it is taken back.'),
   firstRotationAt: w.optional(w.time, "When the rota's first rotation begins, if that is after `startsAt`. The time before it does not count as hours on call."),
 })
 export type WireShift = w.Json<typeof WireShift>
+
+export const WireHandover = w.component('Handover', 'What is open in a rota: the firing alerts of the routes that name it as their receiver or as a step.', {
+  rota: w.text,
+  alertCount: w.about(w.number, 'The alerts that are acknowledged, or neither silenced nor inhibited.'),
+  suppressedCount: w.about(w.number, 'The other alerts.'),
+  nameCount: w.number,
+  names: w.about(
+    w.list(
+      w.object({
+        ...WireNameSummary.entries,
+        since: w.time,
+        acknowledgedCount: w.number,
+        acknowledgements: w.about(w.list(w.object({ createdBy: w.text, comment: w.text, createdAt: w.time, count: w.number })), 'The five newest with different authors or notes.'),
+      }),
+    ),
+    'The first 50 names of `alertCount`: acknowledged ones first, then by severity and age.',
+  ),
+  silenceCount: w.number,
+  silences: w.about(
+    w.list(w.object({ id: w.text, createdBy: w.text, comment: w.text, endsAt: w.time, nameCount: w.number, names: w.list(WireNameSummary) })),
+    'The first 50 silences that hide alerts of the rota and end during the present shift, each with five of its names.',
+  ),
+})
+export type WireHandover = w.Json<typeof WireHandover>
 
 export const WireOverride = w.component('Override', 'Replaces a member for a time, in every rota that is within its bounds.', {
   id: w.text,
@@ -26,7 +52,10 @@ export const WireOverride = w.component('Override', 'Replaces a member for a tim
   comment: w.optional(w.text),
   bounds: w.optional(w.list(WireBounds), 'Those of its creator. Absent if it applies in every rota.'),
   rotas: w.optional(w.list(w.text), 'The rotas in which it puts someone else on call. Empty if the member has no shift in that time. Absent with `problem`.'),
-  formerRotas: w.optional(w.list(w.text), 'The rotas that it changed when it was made, and in which the member has no shift in that time any more. Absent if there are none.'),
+  formerRotas: w.optional(
+    w.list(w.text),
+    'The rotas that it changed when it was made, and in which the shift of the member has since moved out of it, wholly or in part. Absent if there are none.',
+  ),
   excludedRotas: w.optional(w.list(w.text), 'The rotas that it would change if they were within its bounds. Absent if there are none.'),
   outOfBounds: w.optional(w.boolean, "Present in the list if the client's bounds do not allow removing it."),
   problem: w.optional(w.text, 'Present if the override has no effect since a reload, from a later time on, or because later overrides give its time to others: why.'),

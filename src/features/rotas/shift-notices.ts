@@ -11,12 +11,16 @@ import { Zone } from '../../formats/go/time/zone.ts'
 import type { Alert } from '../../model/alert.ts'
 import { alertNameLabel } from '../../model/labels/label-set.ts'
 import type { Notice } from '../../model/notice.ts'
-import type { Shift } from '../../model/rota.ts'
+import { isDuring, type Override, type Shift } from '../../model/rota.ts'
 import { type Duration, hour, type Instant, second } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { Timer } from '../../platform/event-loop/clock.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
 import type { Services } from '../feature.ts'
+import { describeHandover } from './handover-description.ts'
+import { findHandover, type HandoverSources } from './handovers.ts'
+import type { WireHandover } from './schema.ts'
 
 const alertNames = { began: 'ShiftBegan', beginning: 'ShiftBeginning' } as const
 
@@ -26,7 +30,17 @@ const maxAge: Duration = hour
 /** How many shifts of a rota are looked at. A reminder of a later shift waits until that shift is among them. */
 const maxShifts = 100
 
-type Needs = Pick<Services, 'clock' | 'bus' | 'coordinator' | 'membership'>
+type Needs = HandoverSources & Pick<Services, 'bus' | 'membership' | 'scheduler' | 'externalURL'>
+
+const pagePath = '/#/on-call'
+
+interface DueNotice extends ShiftSubscription {
+  readonly shift: Shift
+  readonly rota: string
+  readonly zone: Location
+  /** Makes the id a new one, so that a member whose replacement has withdrawn is notified again. */
+  readonly cancellations: number
+}
 
 /** Create it after the first configuration is loaded. */
 export class ShiftNotices implements Disposable {
@@ -65,14 +79,36 @@ export class ShiftNotices implements Disposable {
     await membership.turns.settling?.()
     this.#timer?.cancel()
     if (this.#isClosed) return
-    const next = Math.min(...coordinator.config.receivers.map((receiver) => this.#sendFor(receiver, clock.now())))
+    const due: DueNotice[] = []
+    const next = Math.min(...coordinator.config.receivers.map((receiver) => this.#findDue(receiver, clock.now(), due)))
     this.#handedOver.clear()
     if (Number.isFinite(next)) this.#timer = clock.at(next, () => void this.#review())
+    const handovers = new Map<string, WireHandover>()
+    const budget = this.#needs.scheduler.startJob()
+    for (const { rota } of due.filter(({ before }) => before === 0))
+      if (!handovers.has(rota)) handovers.set(rota, await runWithinBudget(findHandover(rota, this.#needs), budget))
+    if (this.#isClosed) return
+    for (const each of due) {
+      const handover = each.before === 0 ? handovers.get(each.rota) : undefined
+      void coordinator.deliveries.sendNotice(noticeOf(each, handover && this.#describe(handover, each)))
+    }
   }
 
-  /** Sends the notices of one rota that are due. Returns when the next one is due. */
-  #sendFor({ name: rota, shiftNotices }: ReceiverConfig, now: Instant): Instant {
-    const { rotas, deliveries } = this.#needs.coordinator
+  #describe(handover: WireHandover, { shift, receiver, rota, zone }: DueNotice): string {
+    const { clock, coordinator, externalURL } = this.#needs
+    const now = clock.now()
+    const isForMember = [shift.receiver, ''].includes(receiver)
+    return describeHandover(handover, {
+      now,
+      zone,
+      link: externalURL() + pagePath,
+      override: isForMember ? overrideOf(shift, { rota, now }, coordinator.rotas) : undefined,
+    })
+  }
+
+  /** Adds the notices of one rota that are due to `found`. Returns when the next one is due. */
+  #findDue({ name: rota, shiftNotices }: ReceiverConfig, now: Instant, found: DueNotice[]): Instant {
+    const { rotas } = this.#needs.coordinator
     const zone = rotas.all.get(rota)?.location
     if (zone === undefined || shiftNotices.length === 0) return Number.POSITIVE_INFINITY
     const longest = Math.max(...shiftNotices.map(({ before }) => before))
@@ -85,11 +121,11 @@ export class ShiftNotices implements Disposable {
       next = Math.min(next, ...later.map(({ before }) => startsAt - before))
       if (startsAt - longest > now) break
       if (!Number.isFinite(startsAt) || (startsAt + maxAge <= now && !this.#handedOver.has(rota))) continue
-      const about = { rota, zone, cancellations: rotas.cancellations(rota, shift) }
+      const about = { shift, rota, zone, cancellations: rotas.cancellations(rota, shift) }
       // An override may make several notices for one receiver due at once. Only the last of them is sent.
       for (const [receiver, own] of Map.groupBy(due, ({ receiver }) => receiver)) {
         const before = Math.min(...own.map((each) => each.before))
-        void deliveries.sendNotice(noticeOf(shift, { receiver, before }, about))
+        found.push({ ...about, receiver, before })
       }
     }
     return next
@@ -103,14 +139,19 @@ export function isOutdatedShift({ labels, annotations }: Alert, rotas: RotaStore
   return rotas.resolve(labels.get('rota'), at) !== labels.get('on_call')
 }
 
-/**
- * @param about.cancellations makes the id a new one, so that a member whose replacement has withdrawn is notified again
- */
-function noticeOf(
-  { receiver: member, insteadOf, startsAt, endsAt }: Shift,
-  { receiver, before }: ShiftSubscription,
-  { rota, zone, cancellations }: { readonly rota: string; readonly zone: Location; readonly cancellations: number },
-): Notice {
+/** Returns the override that has put a shift's member on call. */
+function overrideOf(
+  { receiver, insteadOf }: Shift,
+  { rota, now }: { readonly rota: string; readonly now: Instant },
+  rotas: RotaStore,
+): Override | undefined {
+  const own = rotas.overrides().filter((each) => insteadOf !== undefined && each.by === receiver && isDuring(each, now))
+  const applying = own.filter((each) => each.problem === undefined && rotas.rotasChangedBy(each).includes(rota))
+  return applying.findLast((each) => each.receiver === insteadOf) ?? applying.at(-1)
+}
+
+function noticeOf({ shift, receiver, before, rota, zone, cancellations }: DueNotice, description?: string): Notice {
+  const { receiver: member, insteadOf, startsAt, endsAt } = shift
   const start = withOffset(startsAt, zone)
   const replacing = insteadOf === undefined ? '' : ` instead of ${insteadOf}`
   const period = [
@@ -123,9 +164,10 @@ function noticeOf(
     labels: { alertname: before > 0 ? alertNames.beginning : alertNames.began, rota, on_call: member },
     annotations: {
       summary: `${member} is on call for ${rota}${replacing}${period.join('')}`,
+      ...(description !== undefined && { description }),
       starts_at: timestampOf(startsAt).text,
     },
-    path: '/#/on-call',
+    path: pagePath,
     topics: [`shift/${rota}/${member}/${startsAt}`],
   }
 }

@@ -12,16 +12,16 @@ import { day, type Instant } from '../../model/time/instant.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { Services } from '../feature.ts'
 import { boundedBy, calendarOf, pastShifts, type ShiftOfRota } from './calendar.ts'
+import type { RotaEdits } from './rota-edits.ts'
 import { WireShift } from './schema.ts'
 
 /** The most shifts of one rota in a response. A year of three shifts a day has fewer. */
 const maxShifts = 1100
 
-export function shiftsRoute({
-  clock,
-  scheduler,
-  coordinator,
-}: Pick<Services, 'clock' | 'scheduler' | 'coordinator'>): TocsinRoute {
+export function shiftsRoute(
+  { clock, scheduler, coordinator }: Pick<Services, 'clock' | 'scheduler' | 'coordinator'>,
+  edits: RotaEdits,
+): TocsinRoute {
   const { rotas } = coordinator
   return defineRoute({
     method: 'GET',
@@ -68,14 +68,17 @@ export function shiftsRoute({
       const assumed = replace && by ? { receiver: replace, by, ...period, ...(bounds && { bounds }) } : undefined
       // A calendar drops the events that its feed no longer has.
       const hasPast = format === 'ics' && query.from === undefined
+      const editedAt = new Map<string, Instant | undefined>()
       const listing = listShifts(names, period, function* (rota) {
+        editedAt.set(rota, edits.editedAt(rota, period))
         if (hasPast) yield* pastShifts(rotas, rota, from).take(maxShifts)
         yield* rotas.shifts(rota, from, assumed).take(maxShifts)
       })
       const budget = scheduler.startJob()
       const all = await runWithinBudget(listing, budget)
       const shifts = all.filter((shift) => [undefined, shift.rota, shift.receiver].includes(receiver))
-      if (format !== 'ics') return listResponse(shifts, (shift) => wireShift(shift, period, firstRotations), budget)
+      if (format !== 'ics')
+        return listResponse(shifts, (shift) => wireShift(shift, period, { firstRotations, editedAt }), budget)
       const name = receiver === undefined ? 'On call' : `On call: ${receiver}`
       const body = await calendarOf(shifts, {
         name,
@@ -110,8 +113,9 @@ function* listShifts(
 function wireShift(
   { rota, receiver, insteadOf, ...shift }: ShiftOfRota,
   period: Period,
-  firstRotations: ReadonlyMap<string, Instant>,
+  { firstRotations, editedAt }: Record<'firstRotations' | 'editedAt', ReadonlyMap<string, Instant | undefined>>,
 ): WireShift {
+  const edited = editedAt.get(rota)
   const { startsAt, endsAt } = boundedBy(shift, period)
   const first = firstRotations.get(rota) ?? startsAt
   return {
@@ -120,6 +124,7 @@ function wireShift(
     ...(insteadOf !== undefined && { insteadOf }),
     startsAt: isoTime(startsAt),
     endsAt: isoTime(endsAt),
+    ...(edited !== undefined && { editedAt: isoTime(edited) }),
     ...(startsAt < first && { firstRotationAt: isoTime(first) }),
   }
 }

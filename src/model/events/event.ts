@@ -434,6 +434,8 @@ interface Sent {
   readonly integration: IntegrationRef
   readonly notification: Notification
   readonly reason: NotificationReason
+  /** See `Delivery.added`. */
+  readonly added?: ReadonlySet<string> | undefined
   /** Those of `alerts` that did not fit into the message. */
   readonly leftOut: readonly Alert[]
   /** The alerts that were sent. They do not include resolved alerts if the integration has `send_resolved: false`. */

@@ -60,6 +60,11 @@ export type InterventionEvent = { readonly author?: string | undefined } & (
   | { readonly type: 'shift began'; readonly rota: string; readonly receiver: string }
   /** Emitted when a reload has put `receiver` on call in the middle of the shift of `previous`. */
   | { readonly type: 'shift reassigned'; readonly rota: string; readonly receiver: string; readonly previous: string }
+  /**
+   * Emitted when a new configuration has changed who was on call in the past. `rotation` is the YAML of one that would
+   * make the same change from the next handover on.
+   */
+  | { readonly type: 'rota edited'; readonly rota: string; readonly rotation: string | undefined }
   /** Emitted when any instance of the cluster has added, replaced or removed a dead letter. */
   | { readonly type: 'dead letters changed' }
   /** Emitted when this instance has made a dead letter for a group and an integration that had none. */

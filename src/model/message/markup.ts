@@ -9,7 +9,7 @@ export interface Markup {
   readonly escape: (line: string) => string
   /** Takes a text that is escaped. */
   readonly bold: (text: string) => string
-  readonly link: (link: Link) => string
+  readonly link: (link: Readonly<Record<keyof Link, string>>) => string
   readonly linkSeparator: string
   readonly lineBreak: string
   readonly isHtml?: boolean

@@ -179,6 +179,7 @@ export class LiveUpdates {
     if (change.rotas)
       outdated.push('groups', 'explanations', 'latest-history', 'linked-group', 'receiver-records', 'operation')
     if (change.deadLetters) outdated.push('dead-letters')
+    if (outdated.includes('groups')) outdated.push('handovers')
     this.#invalidate(outdated)
   }
 

@@ -11,6 +11,7 @@ export const queryNames = [
   'dead-letters',
   'latest-history',
   'rotas',
+  'handovers',
   'schedules',
   'silences',
   'status',
@@ -30,5 +31,5 @@ export function isLiveQuery({ queryKey }: Query): boolean {
 
 /** Whether a query is too expensive for LiveUpdates, and refetches itself at intervals. */
 export function isPolledQuery({ queryKey }: Query): boolean {
-  return queryKey[0] === 'history-summary' || queryKey[0] === 'label-counts'
+  return ['history-summary', 'history-timeline', 'label-counts'].includes(String(queryKey[0]))
 }

@@ -1,11 +1,7 @@
 // The default list of `tocsin history` and of the History page says why a receiver did not get an alert.
 
-import { once } from 'node:events'
-import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { expect, test } from 'vitest'
 import type { WireHistory, WireHistorySummary } from '../../../src/features/history/schema.ts'
-import { runCommand } from '../../support/run-command.ts'
 import { type Script, withScriptedServices } from '../../support/scripted-services.ts'
 import { webhook } from '../../support/timeline/timeline-words.ts'
 
@@ -35,14 +31,7 @@ async function started(route: object, script: Script = {}) {
         .filter(({ kind }) => kind === 'alerts suppressed' || kind === 'notification unnecessary')
         .map(({ at, text }) => `${at.slice(11, 16)} ${text.replace(/2026-01-05T(\d\d:\d\d)[\d:.]*Z/, '$1')}`)
     },
-    async history(...args: string[]) {
-      await using gateway = createServer(async ({ url = '' }, response) =>
-        response.end(JSON.stringify(await server.call('GET', url))),
-      )
-      await once(gateway.listen(0, '127.0.0.1'), 'listening')
-      const url = `http://127.0.0.1:${(gateway.address() as AddressInfo).port}`
-      return (await runCommand(['history', `--alertmanager.url=${url}`, ...args])).stdout
-    },
+    history: async (...args: string[]) => (await server.command('history', ...args)).stdout,
   })
 }
 

@@ -431,6 +431,7 @@ export class DeliveryLoop {
       notification,
       reason,
       alerts,
+      ...(added && { added }),
       leftOut,
       attempts,
       took,

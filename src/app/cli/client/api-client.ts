@@ -92,6 +92,11 @@ export class ApiClient implements AsyncDisposable {
     return shape === undefined && answer === '' ? undefined : this.#parse(answer, shape)
   }
 
+  /** Returns the address of a page of the server, such as `#/history`, without credentials. */
+  urlOf(path: string): string {
+    return String(new URL(path, this.#base))
+  }
+
   /** Names the user in the server's history, for changes whose request has no field for an author. */
   actAs(author: string): void {
     this.#headers = { ...this.#headers, [authorHeader]: encodeURIComponent(author) }

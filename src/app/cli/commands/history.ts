@@ -2,6 +2,7 @@
 // happens.
 
 import type { WireHistoryEntry } from '../../../features/history/schema.ts'
+import type { WireTimeline } from '../../../features/history/timeline/schema.ts'
 import { type Duration, day, type Instant, minute, second } from '../../../model/time/instant.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
@@ -47,6 +48,8 @@ const flags = {
   }),
   all: toggle({ help: 'Also list flushes that had nothing new to send, and groups opening and closing.' }),
   follow: toggle({ short: 'f', help: 'Keep printing new entries until interrupted.' }),
+  timeline: toggle({ help: 'Fold the range into a few lines that say what happened. By default, the last day.' }),
+  markdown: toggle({ help: 'Print the timeline as Markdown, for a post-mortem. Implies --timeline.' }),
 }
 
 export const history = defineCommand({
@@ -54,6 +57,7 @@ export const history = defineCommand({
   summary: 'List past events, oldest first, and follow new ones.',
   details: `  tocsin history DiskFull --from=-2h      past events for alerts with this name
   tocsin history --follow --receiver=db   what is sent to db, as it happens
+  tocsin history --timeline --from=-2h    an incident in a few lines
 
 With --output=json, each line is one entry. If the list is cut, a line on standard error says so.
 --timeout applies to each request, so a long list may take longer.`,
@@ -62,6 +66,7 @@ With --output=json, each line is one entry. If the list is cut, a line on standa
   flags,
   run: async (invocation) => {
     const { flags } = invocation
+    if (flags.timeline || flags.markdown) return showTimeline(invocation)
     const limit = readLimit(invocation)
     if (flags.follow && flags.to !== '') throw new CommandLineError('--follow has no end: remove --to')
     const printer = new HistoryPrinter(invocation, await conditionsOf(invocation))
@@ -70,6 +75,21 @@ With --output=json, each line is one entry. If the list is cut, a line on standa
     return 0
   },
 })
+
+async function showTimeline(invocation: Invocation<typeof flags>): Promise<number> {
+  const { flags, given } = invocation
+  const other = (['kind', 'search', 'limit', 'all', 'follow'] as const).find((name) => given.has(name))
+  if (other !== undefined) throw new CommandLineError(`a timeline cannot have --${other}: remove one of them`)
+  const conditions = (await conditionsOf(invocation)).filter(([name]) => name !== 'kind' && name !== 'unsent')
+  if (conditions.some(([name]) => name === 'fingerprint'))
+    throw new CommandLineError('a timeline takes matchers, such as cluster=eu1, instead of a fingerprint')
+  const { printTimeline } = await import('../output/print-timeline.ts')
+  await using api = await connect(invocation)
+  const parameters = [...conditions, ...readRange(invocation)]
+  const timeline = await api.get<WireTimeline>('api/tocsin/v1/history/timeline', { key: 'lines' }, parameters)
+  printTimeline(timeline, invocation, { page: api.urlOf('#/history'), isMarkdown: flags.markdown })
+  return 0
+}
 
 function readLimit({ flags: { from, limit }, given }: Invocation<typeof flags>): number {
   if (from !== '' && !given.has('limit')) return Number.POSITIVE_INFINITY

@@ -38,9 +38,17 @@ export const rota = defineCommand({
     const time = localTimes(flags)
     if (flags.hours) {
       const { totals, lateStarts } = await hoursOnCall(list, { from: after, to: Date.parse(to) })
-      const rowOf = ({ rota, receiver, hours }: Total) => [rota, receiver, `${hours}`].map(singleLine)
-      const blockOf = ({ rota, receiver, hours }: Total) => [`${styled('bold', rota)}  ${receiver}  hours: ${hours}`]
-      printList(totals, { header: ['Rota', 'On Call', 'Hours'], rowOf, blockOf }, { flags, io })
+      const hasNotes = totals.some(({ editedAt }) => editedAt !== undefined)
+      const notesOf = ({ editedAt }: Total): readonly string[] =>
+        editedAt === undefined ? [] : [`past shifts of this rota were changed by an edit at ${time(editedAt)}`]
+      const rowOf = (each: Total) =>
+        [each.rota, each.receiver, `${each.hours}`, ...(hasNotes ? [notesOf(each).join()] : [])].map(singleLine)
+      const blockOf = (each: Total) => [
+        `${styled('bold', each.rota)}  ${each.receiver}  hours: ${each.hours}`,
+        ...notesOf(each).map((note) => `  ${note}`),
+      ]
+      const header = ['Rota', 'On Call', 'Hours', ...(hasNotes ? ['Note'] : [])]
+      printList(totals, { header, rowOf, blockOf }, { flags, io })
       for (const [rota, at] of lateStarts)
         io.stderr(`No hours are counted for ${singleLine(rota)} before its first rotation begins, at ${time(at)}.\n`)
       return 0
@@ -76,6 +84,8 @@ interface Total {
   readonly rota: string
   readonly receiver: string
   readonly hours: number
+  /** See `WireShift.editedAt`. */
+  readonly editedAt?: string | undefined
 }
 
 /**
@@ -99,7 +109,14 @@ async function hoursOnCall(
       if (length > 0) totals.set(key, { rota, receiver, length: length + (totals.get(key)?.length ?? 0) })
     }
   }
+  // A member's own shifts may all be in other months than the changed ones.
+  const whole = await list({ from: wireTime(from), to: wireTime(to) })
+  const edits = new Map(whole.map(({ rota, editedAt }) => [rota, editedAt]))
   const sorted = [...totals].sort(([one], [other]) => (one < other ? -1 : 1))
-  const inHours = sorted.map(([, { length, ...member }]) => ({ ...member, hours: Number((length / hour).toFixed(2)) }))
+  const inHours = sorted.map(([, { length, ...member }]) => ({
+    ...member,
+    hours: Number((length / hour).toFixed(2)),
+    editedAt: edits.get(member.rota),
+  }))
   return { totals: inHours, lateStarts }
 }

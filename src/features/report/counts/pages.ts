@@ -13,9 +13,13 @@ export interface Message {
   readonly at: Instant
   readonly receiver: string
   readonly path: DeliveryPath
+  /** Undefined if the entry does not say. Today's route then stands in. */
+  readonly laterSteps: readonly string[] | undefined
 }
 
-export interface Page extends Omit<Message, 'path'> {
+export interface Page extends Pick<Message, 'at' | 'receiver'> {
+  /** The one whose notification came first. */
+  readonly integration: string
   /** Whether it belongs to the receiver that the report is about. */
   readonly isSelected: boolean
   /** Those that were new to the receiver. */
@@ -74,14 +78,25 @@ export class Pages {
     this.#onPage = onPage
   }
 
-  /** Call this with the firing alerts of each accepted notification. */
-  sent({ at, receiver, path, isSelected }: Message & Pick<Page, 'isSelected'>, firing: readonly LabelSet[]): void {
-    const page: Page = { at, receiver, isSelected, alerts: [] }
+  /**
+   * Call this with the firing alerts of each accepted notification.
+   * @param isNew whether the integration lacked an alert, if the entry says that
+   */
+  sent(
+    message: Message & Pick<Page, 'isSelected' | 'integration'>,
+    firing: readonly LabelSet[],
+    isNew: ((labels: LabelSet) => boolean) | undefined,
+  ): void {
+    const { at, receiver, integration, path, isSelected } = message
+    const page: Page = { at, receiver, integration, isSelected, alerts: [] }
     for (const labels of firing) {
       const known = this.#known(labels)
       const own = (path.kind === 'digest' && known.held?.get(receiver)) || path
       const place = placeOf(own, receiver)
-      this.#reach(labels, place, at)
+      this.#reach(labels, place, message)
+      if (isNew?.(labels) === false) continue
+      // If an alert is new to the same integration again, its earlier page is over.
+      if (isNew) this.#release(known, (other) => isSameTarget(other.page, page) && isSamePlace(other.place, place))
       if (known.recipients.some(({ page }) => page.receiver === receiver && (page.isSelected || !isSelected))) continue
       for (const other of own.rota && own.fallbacks.length === 0 ? known.recipients : [])
         if (isSamePlace(other.place, place)) other.alert.handedOverAt ??= at
@@ -94,10 +109,11 @@ export class Pages {
   }
 
   /** Call this for a firing alert that a rate limit has held for a digest. */
-  held({ at, receiver, path }: Message, labels: LabelSet): void {
+  held(message: Message, labels: LabelSet): void {
+    const { receiver, path } = message
     const known = this.#known(labels)
     known.held = (known.held ?? new Map()).set(receiver, path)
-    this.#reach(labels, placeOf(path, receiver), at)
+    this.#reach(labels, placeOf(path, receiver), message)
   }
 
   /** Notes that a receiver knows of an alert's end, or will not be told. */
@@ -112,9 +128,7 @@ export class Pages {
   /** Call this when an alert fires again. It is new to those who know of its end. */
   returned({ fingerprint }: LabelSet): void {
     const known = this.#alerts.get(fingerprint)
-    if (known === undefined) return
-    for (const { page, alert } of known.recipients) if (alert.endedAt !== undefined) this.#decide(page)
-    known.recipients = known.recipients.filter(({ alert }) => alert.endedAt === undefined)
+    if (known) this.#release(known, ({ alert }) => alert.endedAt !== undefined)
   }
 
   /** After an acknowledgement, the steps begin anew. */
@@ -152,16 +166,25 @@ export class Pages {
     return known
   }
 
-  #reach(labels: LabelSet, place: Place, at: Instant): void {
+  #release(known: KnownAlert, isOver: (recipient: Recipient) => boolean): void {
+    for (const { page } of known.recipients.filter(isOver)) this.#decide(page)
+    known.recipients = known.recipients.filter((recipient) => !isOver(recipient))
+  }
+
+  #reach(labels: LabelSet, place: Place, { at, laterSteps }: Message): void {
     const known = this.#known(labels)
     if (place.step === undefined || known.reachedSteps.some((step) => isSamePlace(step, place))) return
     known.reachedSteps = [...known.reachedSteps, place]
-    const route = matchRoutes(this.#root, labels).find(({ receiver }) => receiver === place.routeReceiver)
     // A step whose service was down gets its message after the later steps.
-    const ids = withIds(route?.escalate ?? []).map(({ id }) => id)
-    const fromThisStep = ids.includes(place.step) ? ids.slice(ids.indexOf(place.step)) : [place.step]
+    const fromThisStep = [place.step, ...(laterSteps ?? this.#laterStepsToday(labels, place))]
     for (const { place: own, alert } of known.recipients)
       if (isSameRoute(own, place) && !fromThisStep.includes(own.step ?? '')) alert.escalatedAt ??= at
+  }
+
+  #laterStepsToday(labels: LabelSet, { routeReceiver, step = '' }: Place): readonly string[] {
+    const route = matchRoutes(this.#root, labels).find(({ receiver }) => receiver === routeReceiver)
+    const ids = withIds(route?.escalate ?? []).map(({ id }) => id)
+    return ids.includes(step) ? ids.slice(ids.indexOf(step) + 1) : []
   }
 
   #decide(page: Page): void {
@@ -178,6 +201,10 @@ export class Pages {
 function placeOf(path: DeliveryPath, receiver: string): Place {
   const { group, step, rota } = path
   return { group, routeReceiver: step?.from ?? rota?.name ?? fallbackFor(path) ?? receiver, step: step?.id }
+}
+
+function isSameTarget(one: Page, other: Page): boolean {
+  return one.receiver === other.receiver && one.integration === other.integration
 }
 
 function isSameRoute(one: Place, other: Place): boolean {

@@ -189,7 +189,10 @@ export async function readActivity(
   function notify(entry: ScannedEntry): void {
     const { at, alerts, receiver, integration, groupKey } = entry
     const isSelected = selects(entry)
-    const message = { at, receiver, path: pathOfKey(groupKey), isSelected }
+    const message = { at, receiver, path: pathOfKey(groupKey), laterSteps: entry.laterSteps, isSelected }
+    // A digest has a key of its own, under which everything is new.
+    const recorded = message.path.kind === 'group' ? entry.added : undefined
+    const isNew = recorded && (({ fingerprint }: LabelSet): boolean => recorded === true || recorded.has(fingerprint))
     const firing: LabelSet[] = []
     const added: LabelSet[] = []
     const ended: LabelSet[] = []
@@ -204,15 +207,15 @@ export async function readActivity(
       let target = known.find(
         (each) => each.receiver === receiver && each.integration === integration && each.isSelected === isSelected,
       )
+      if (isNew?.(labels) ?? target === undefined) added.push(labels)
       if (target === undefined) {
         target = { receiver, integration, isSelected, sent: 0, repeats: 0 }
         known.push(target)
-        added.push(labels)
       }
       firing.push(labels)
       targets.push(target)
     }
-    pages.sent(message, firing)
+    pages.sent({ ...message, integration }, firing, isNew)
     // The entry has a reason only if this instance of the cluster has sent the notification.
     const isRepeat = added.length + ended.length === 0
     for (const target of isInPeriod(at) ? targets : []) {
@@ -237,7 +240,7 @@ export async function readActivity(
   /** Handles a flush that has sent nothing to a receiver. */
   function withhold(entry: ScannedEntry): void {
     const { at, kind, alerts, receiver, groupKey, details } = entry
-    const message = { at, receiver, path: pathOfKey(groupKey) }
+    const message = { at, receiver, path: pathOfKey(groupKey), laterSteps: entry.laterSteps }
     const isUnrouted = query.isUnroutedGroup(groupKey)
     // Of these entries, only that of a receiver without integrations has its details.
     const isDiscarded = details !== ''

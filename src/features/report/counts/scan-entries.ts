@@ -21,6 +21,10 @@ export interface ScannedEntry {
   readonly integration: string
   /** Of a notification: the fingerprints of its resolved alerts. Undefined if the entry does not say. */
   readonly ended: ReadonlySet<string> | undefined
+  /** Of a notification: see `ScannedColumns.added`. */
+  readonly added: ReadonlySet<string> | true | undefined
+  /** See `RecordedDetails.laterSteps`. */
+  readonly laterSteps: readonly string[] | undefined
   /** See `ScannedColumns.details`. */
   readonly details: string
 }
@@ -56,10 +60,12 @@ export async function scanEntries(
     }
   }
 
-  for await (const { at, kind, alerts, group, receiver, integration, ended, details } of scanPages(history, query)) {
+  for await (const page of scanPages(history, query)) {
+    const { at, kind, alerts, group, receiver, integration, ended, laterSteps, details } = page
     await fill(labels, { column: 'alerts', ids: alerts.flat() }, (text) => parseLabels(JSON.parse(text || '{}')))
     await fill(groupKeys, { column: 'group', ids: group.filter((id) => id !== null) }, String)
     for (const [index, own] of alerts.entries()) {
+      const added = page.added[index]
       onEntry({
         at: at[index] ?? 0,
         kind: query.kinds[kind[index] ?? 0],
@@ -68,6 +74,8 @@ export async function scanEntries(
         receiver: receiver[index] ?? '',
         integration: integration[index] ?? '',
         ended: ended[index] ? new Set(ended[index]) : undefined,
+        added: added === true || (added ? new Set(added) : undefined),
+        laterSteps: laterSteps[index] ?? undefined,
         details: details[index] ?? '',
       })
     }

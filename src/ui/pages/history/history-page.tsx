@@ -1,11 +1,9 @@
 // The History page. It shows which alerts fired, which receivers were notified, and why others were not.
 
 import { t } from '@lingui/core/macro'
-import { Trans } from '@lingui/react/macro'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useMemo, useRef, useState } from 'react'
 import { Matcher } from '../../../model/matchers/matcher.ts'
-import { ApiError } from '../../api/client.ts'
 import type { FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
 import { IfCurrent } from '../../components/frame/if-current.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
@@ -14,6 +12,7 @@ import { useShortcuts } from '../../components/shortcuts/use-shortcuts.ts'
 import { addChip, chipOf } from '../../filter/chip.ts'
 import type { SearchParams } from '../../url-search.ts'
 import { EmptyState } from './empty-state.tsx'
+import { HistoryFailure } from './history-failure.tsx'
 import classes from './history-page.module.css'
 import { HistoryTabs } from './history-tabs.tsx'
 import { HistoryToolbar } from './history-toolbar.tsx'
@@ -51,7 +50,7 @@ export function HistoryPage() {
       <HistoryToolbar view={view} entries={entries ?? []} onChange={change} searchRef={searchField} />
       <HistoryOverview chips={view.chips} receiver={view.receiver} />
       {entries === undefined &&
-        (error === null ? <p className="quiet">{t`Loading the history…`}</p> : <Failure error={error} />)}
+        (error === null ? <p className="quiet">{t`Loading the history…`}</p> : <HistoryFailure error={error} />)}
       {entries?.length === 0 && !hasOlder && !history.isPrevious && (
         <IfCurrent query="latest-history" className={classes.message}>
           <EmptyState view={view} onChange={change} />
@@ -68,26 +67,5 @@ export function HistoryPage() {
         </div>
       )}
     </>
-  )
-}
-
-function Failure({ error }: { readonly error: Error }) {
-  if (error instanceof ApiError && error.status === 404) {
-    return (
-      <section className={classes.message}>
-        <h2>{t`The history is off`}</h2>
-        <p>
-          <Trans>
-            To record what happens, start the server with <code className="mono">--history.retention=40d</code>.
-          </Trans>
-        </p>
-      </section>
-    )
-  }
-  return (
-    <section className={classes.message} role="alert">
-      <h2>{t`The history could not be searched`}</h2>
-      <p>{error.message}</p>
-    </section>
   )
 }

@@ -34,7 +34,9 @@ interface HistoryToolbarProps {
   /** The entries that have been loaded. The filter suggests their labels. */
   readonly entries: readonly WireHistoryEntry[]
   readonly onChange: (change: Partial<HistoryView>) => void
-  readonly searchRef: Ref<FilterBarHandle>
+  readonly searchRef?: Ref<FilterBarHandle>
+  /** A timeline has all topics, is not searched for words, and needs a period. */
+  readonly isForTimeline?: boolean
 }
 
 const rangeText: Readonly<Record<TimeRange, string>> = {
@@ -47,7 +49,13 @@ const rangeText: Readonly<Record<TimeRange, string>> = {
 
 const topics = historyTopics.map((topic) => ({ value: topic, text: capitalized(topicNames[topic]) }))
 
-export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryToolbarProps) {
+export function HistoryToolbar({
+  view,
+  entries,
+  onChange,
+  searchRef = null,
+  isForTimeline = false,
+}: HistoryToolbarProps) {
   const { clock } = useServices()
   const { data: groups } = useGroups()
   const { data: receivers } = useReceiverRecords()
@@ -61,7 +69,7 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
   )
   // On a phone, six choices side by side would fill half of the screen.
   const isNarrow = useMediaQuery('(max-width: 720px)')
-  const topicChoice = { value: view.topic, onChange: (topic: HistoryTopic) => onChange({ topic }) }
+  const topicChoice = { value: view.topic, onChange: (topic: HistoryTopic) => onChange({ topic, kinds: [] }) }
   const chooseRange = (range: TimeRange): void => {
     const now = Math.floor(clock.now() / minute) * minute
     if (range !== 'exact') onChange({ ...anyTime, range })
@@ -72,13 +80,13 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
       <FilterBar
         ref={searchRef}
         label={t`Search the history`}
-        search={{ text: view.search, onChange }}
+        {...(!isForTimeline && { search: { text: view.search, onChange } })}
         chips={view.chips}
         vocabulary={vocabulary}
         onChange={(chips) => onChange({ chips })}
       />
       <div className={classes.options} data-toolbar>
-        {isNarrow ? (
+        {isForTimeline ? null : isNarrow ? (
           <SelectField label={t`Show`} {...topicChoice} options={topics} />
         ) : (
           <ChoiceGroup label={t`Show`} isLabelHidden {...topicChoice} choices={topics} />
@@ -93,10 +101,10 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
           label={t`Time`}
           value={view.range}
           onChange={chooseRange}
-          options={timeRanges.map((range) => ({ value: range, text: rangeText[range] }))}
+          options={timeRanges.slice(isForTimeline ? 1 : 0).map((range) => ({ value: range, text: rangeText[range] }))}
         />
         <ExactRange view={view} onChange={onChange} />
-        {canHaveUnchanged(view.topic) && (
+        {!isForTimeline && view.kinds.length === 0 && canHaveUnchanged(view.topic) && (
           <label className={classes.unchanged}>
             <input
               type="checkbox"
@@ -151,10 +159,20 @@ function ExactRange({ view: { range, from, to }, onChange }: Pick<HistoryToolbar
 }
 
 /**
- * Links from other pages can limit the History page to one alert or one group. This text names the alert or group, and
- * has a button that removes the limit.
+ * Links from other pages can limit the History page to one alert, one group or one kind of entry. This text names
+ * it, and has a button that removes the limit.
  */
-function Subject({ view: { fingerprint, groupKey }, entries, onChange }: Omit<HistoryToolbarProps, 'searchRef'>) {
+function Subject({ view: { fingerprint, groupKey, kinds }, entries, onChange }: HistoryToolbarProps) {
+  if (kinds.length > 0 && fingerprint + groupKey === '') {
+    return (
+      <span>
+        <Trans>
+          Only entries of the kind <span className="mono">{kinds.join(', ')}</span>
+        </Trans>
+        <Button variant="text" onClick={() => onChange({ kinds: [] })}>{t`Show all kinds`}</Button>
+      </span>
+    )
+  }
   if (fingerprint !== '') {
     const alert = entries.flatMap(({ alerts }) => alerts).find((alert) => alert.fingerprint === fingerprint)
     return (

@@ -19,6 +19,7 @@ import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { type CalendarDay, dayAfter } from '../calendar/calendar-days.ts'
 import classes from './on-call-page.module.css'
+import { OpenAlerts } from './open-alerts.tsx'
 import { relatedOverrides } from './related-overrides.ts'
 import { ShiftChart } from './shift-chart.tsx'
 import { Period, ShiftTime } from './shift-times.tsx'
@@ -108,8 +109,9 @@ function Rota({ name, shifts, isOutOfBounds, children: chart }: RotaProps) {
           </p>
           {mayReplace(current) && <Button onClick={() => choose(current)}>{t`Take over`}</Button>}
         </div>
-        {chart}
       </div>
+      <OpenAlerts rota={name} />
+      <div className={cardRow}>{chart}</div>
       <details className={`${cardRow} ${classes.later}`}>
         <summary>{t`Later shifts`}</summary>
         <ul className={classes.list}>

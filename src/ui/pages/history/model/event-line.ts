@@ -31,7 +31,7 @@ const events: readonly (readonly [RegExp, string])[] = [
   [/alert expired/, t`Timed out`],
   [/group/, t`Group`],
   [/server|config/, t`Server`],
-  [/shift|override/, t`On call`],
+  [/shift|override|rota/, t`On call`],
   [/tested|letter|queued|fallback/, t`Delivery`],
 ]
 

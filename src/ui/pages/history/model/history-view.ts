@@ -74,6 +74,7 @@ const kindsOfTopic: Readonly<Record<Exclude<HistoryTopic, 'everything'>, readonl
     'override created',
     'override removed',
     'shift began',
+    'rota edited',
     'config loaded',
     'config refused',
     'server started',
@@ -108,6 +109,8 @@ export interface HistoryView {
   /** Words that the entries contain. */
   readonly search: string
   readonly topic: HistoryTopic
+  /** The link of a line of the timeline names kinds. They apply instead of the topic. */
+  readonly kinds: readonly HistoryKind[]
   /** Whether to show the flushes that sent nothing because nothing had changed, and when groups opened and closed. */
   readonly hasUnchanged: boolean
   /** The exact name of a receiver. '' selects all receivers. */
@@ -131,6 +134,7 @@ export function readHistoryView(params: SearchParams): HistoryView {
     chips: parseFilters(params.filter ?? []),
     search: last('search'),
     topic: historyTopics.find((topic) => topic === last('show')) ?? 'everything',
+    kinds: allKinds.filter((kind) => params.kind?.includes(kind)),
     hasUnchanged: last('unchanged') === 'true',
     receiver: last('receiver'),
     fingerprint: last('fingerprint'),
@@ -150,6 +154,7 @@ export function writeHistoryView(view: HistoryView): SearchParams {
     ...(filter.length > 0 && { filter }),
     ...(search !== '' && { search: [search] }),
     ...(topic !== 'everything' && { show: [topic] }),
+    ...(view.kinds.length > 0 && { kind: [...view.kinds] }),
     ...(view.hasUnchanged && { unchanged: ['true'] }),
     ...(receiver !== '' && { receiver: [receiver] }),
     ...(fingerprint !== '' && { fingerprint: [fingerprint] }),
@@ -171,13 +176,14 @@ export function historyParameters(view: HistoryView, now: Instant): URLSearchPar
   return new URLSearchParams([
     ...matchersOf(chips).map((matcher) => ['filter', matcher.toString()]),
     ...kindsOf(view).map((kind) => ['kind', kind]),
-    ...(!view.hasUnchanged && canHaveUnchanged(view.topic) ? [['unsent', 'true']] : []),
+    ...(view.kinds.length === 0 && !view.hasUnchanged && canHaveUnchanged(view.topic) ? [['unsent', 'true']] : []),
     ...Object.entries(fields).flatMap(([name, value]) => (value === undefined || value === '' ? [] : [[name, value]])),
   ])
 }
 
 /** An empty list selects all kinds. */
-function kindsOf({ topic, hasUnchanged }: HistoryView): readonly HistoryKind[] {
+function kindsOf({ topic, kinds, hasUnchanged }: HistoryView): readonly HistoryKind[] {
+  if (kinds.length > 0) return kinds
   if (hasUnchanged) return topic === 'everything' ? [] : kindsOfTopic[topic]
   return (topic === 'everything' ? allKinds : kindsOfTopic[topic]).filter((kind) => !quietKinds.includes(kind))
 }

@@ -157,7 +157,7 @@ export class TimelineEvents {
       ...(path.step && { escalatedFrom: path.step.from }),
       ...(failed === undefined ? path.rota && { rota: path.rota.name } : { fallbackFor: failed }),
     }
-    const key = JSON.stringify([receiver, role])
+    const key = `sent\n${receiver}\n${path.step?.from}\n${failed}\n${path.rota?.name}`
     const receipts: Receipts = this.#receipts.get(key) ?? new Map()
     this.#receipts.set(key, receipts)
     const isNew = (alert: CountedAlert): boolean => (receipts.get(alert)?.at ?? -1) < (this.firing.get(alert) ?? 0)
@@ -174,7 +174,7 @@ export class TimelineEvents {
         details: { ...role, ...(details.reason && { reason: details.reason }) },
       })
     const { grownAt } = event
-    grow(event, { ...entry, alerts })
+    grow(event, entry, alerts)
     if (announcing) event.grownAt = grownAt
     if (firing.length === 0) event.resolutions++
     for (const alert of added) receipts.set(alert, { event, at })
@@ -190,7 +190,7 @@ export class TimelineEvents {
     const event = isSameOutage
       ? last
       : this.#begin(key, { ...entry, kind: 'attempt failed', at: entry.at - took, details: { error } })
-    grow(event, { ...entry, alerts: [] })
+    grow(event, entry, [])
     event.recoveredAt = undefined
   }
 
@@ -229,7 +229,8 @@ export class TimelineEvents {
   }
 }
 
-function grow(event: TimelineEvent, { at, until, times, alerts }: TimelineEntry): void {
+function grow(event: TimelineEvent, entry: TimelineEntry, alerts = entry.alerts): void {
+  const { at, until, times } = entry
   event.grownAt = Math.max(event.grownAt, at)
   event.until = Math.max(event.until, until)
   event.times += times

@@ -13,6 +13,7 @@ import {
 } from '../../../features/history/timeline/timeline-text.ts'
 import { minute } from '../../../model/time/instant.ts'
 import { CopyButton } from '../../components/button/copy-button.tsx'
+import card from '../../components/card/card.module.css'
 import { cardRow, TitledCard } from '../../components/card/titled-card.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { formatDate, formatDay, formatTimeOfDay } from '../../components/time/format-time.ts'
@@ -58,7 +59,7 @@ export function TimelinePage() {
           <HistoryFailure error={error} />
         )
       ) : (
-        <div className={classes.results} data-previous={isPlaceholderData}>
+        <div className={`${classes.results} ${card.ground}`} data-previous={isPlaceholderData}>
           <Lines timeline={data} />
         </div>
       )}

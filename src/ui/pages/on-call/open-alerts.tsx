@@ -34,8 +34,8 @@ export function OpenAlerts({ rota }: { readonly rota: string }) {
 function Handover({ alertCount, suppressedCount, names, nameCount, silences, silenceCount }: WireHandover) {
   const firing = plural(alertCount, { one: '# alert firing', other: '# alerts firing' })
   return (
-    <>
-      <h3>{suppressedCount === 0 ? firing : t`${firing}, and ${suppressedCount} silenced or inhibited`}</h3>
+    <details open>
+      <summary>{suppressedCount === 0 ? firing : t`${firing}, and ${suppressedCount} silenced or inhibited`}</summary>
       <ul>
         {names.map((name) => (
           <Name key={name.alertname} {...name} />
@@ -61,7 +61,7 @@ function Handover({ alertCount, suppressedCount, names, nameCount, silences, sil
         ))}
         {silenceCount > silences.length && <li className="quiet">{moreText(silenceCount - silences.length)}</li>}
       </ul>
-    </>
+    </details>
   )
 }
 

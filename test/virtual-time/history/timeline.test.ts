@@ -106,10 +106,10 @@ test('reminders and the resolution count towards the page, and a later incident 
   await server.until(30_000)
   expect(await linesOf(server)).toEqual([
     '12:01:00 AlertDisk began on db-1.',
-    '12:01:00 team was notified of AlertDisk on db-1. By 14:16:00, team got 4 notifications (3 firing, 1 resolved) about 1 alert.',
+    '12:01:00 team was notified of AlertDisk on db-1. In all, team got 4 notifications about 1 alert: 3 firing until 14:11:00, and 1 resolved.',
     '14:14:20 AlertDisk resolved on db-1.',
     '17:34:20 AlertDisk began on db-1.',
-    '17:34:20 team was notified of AlertDisk on db-1. By 19:49:20, team got 4 notifications (3 firing, 1 resolved) about 1 alert.',
+    '17:34:20 team was notified of AlertDisk on db-1. In all, team got 4 notifications about 1 alert: 3 firing until 19:44:20, and 1 resolved.',
     '19:47:40 AlertDisk resolved on db-1.',
   ])
 })

@@ -131,7 +131,7 @@ function wireLine(line: Line, matchers: readonly Matcher[]): WireTimelineLine {
 }
 
 function wireEvent(event: TimelineEvent): WireTimelineEvent {
-  const { at, until, kind, times, receiver, integration, resolutions, recoveredAt } = event
+  const { at, until, kind, times, receiver, integration, resolutions, lastFiringAt, recoveredAt } = event
   const { ended, annotations, acknowledgedAt, previous, ...details } = event.details
   return {
     at: isoTime(at),
@@ -144,6 +144,7 @@ function wireEvent(event: TimelineEvent): WireTimelineEvent {
     ...(previous && { previous: shortened(previous) }),
     ...(event.alerts.size > 0 && { alerts: namesOf(event.alerts) }),
     ...(kind === 'notification sent' && { firstAlerts: namesOf(event.first), resolutions }),
+    ...(lastFiringAt !== undefined && { lastFiringAt: isoTime(lastFiringAt) }),
     ...(recoveredAt !== undefined && { recoveredAt: isoTime(recoveredAt) }),
   }
 }

@@ -32,6 +32,7 @@ const WireTimelineEvent = w.component(
     alerts: w.optional(WireAlertNames),
     firstAlerts: w.optional(WireAlertNames, 'Of notifications: what was new in the first one.'),
     resolutions: w.optional(w.number, 'Of notifications: how many of them had no firing alert.'),
+    lastFiringAt: w.optional(w.time, 'Of notifications: the time of the last one with a firing alert.'),
     recoveredAt: w.optional(w.time, 'Of failed attempts: when the integration accepted a notification again.'),
   },
 )

@@ -83,6 +83,7 @@ export interface TimelineEvent extends Pick<TimelineEntry, 'at' | 'kind' | 'rece
   readonly first: readonly CountedAlert[]
   /** Of notifications: how many of them had no firing alert. */
   resolutions: number
+  lastFiringAt?: Instant
   /** Of failures: the first success after the last of them. */
   recoveredAt?: Instant | undefined
 }
@@ -177,6 +178,7 @@ export class TimelineEvents {
     grow(event, entry, alerts)
     if (announcing) event.grownAt = grownAt
     if (firing.length === 0) event.resolutions++
+    else event.lastFiringAt = at
     for (const alert of added) receipts.set(alert, { event, at })
   }
 

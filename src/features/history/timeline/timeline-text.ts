@@ -89,6 +89,10 @@ function eventText(event: WireTimelineEvent, show: ShowTime): string {
       return t`${someone} removed the acknowledgement by ${createdBy} of ${alerts}.`
     case 'escalation requested':
       return t`${someone} escalated ${alerts} to ${receiver}${note}`
+    case 'server started':
+      return t`Tocsin started.`
+    case 'server stopped':
+      return t`Tocsin was shut down.`
     default:
       return singleText(event, show)
   }
@@ -116,8 +120,11 @@ function notifiedText(event: WireTimelineEvent, show: ShowTime): string {
       : t`${target} was notified of ${first}, escalated from ${escalatedFrom}.`
   if (times === 1) return text
   const alerts = plural(event.alerts?.count ?? 0, { one: '# alert', other: '# alerts' })
-  const resolved = resolutions === 0 ? '' : t` (${times - resolutions} firing, ${resolutions} resolved)`
-  return t`${text} By ${show(event.until)}, ${receiver} got ${times} notifications${resolved} about ${alerts}.`
+  const all = t`${text} In all, ${receiver} got ${times} notifications about ${alerts}`
+  const { until, lastFiringAt } = event
+  return resolutions === 0 || lastFiringAt === undefined
+    ? t`${all}, the last at ${show(until)}.`
+    : t`${all}: ${times - resolutions} firing until ${show(lastFiringAt)}, and ${resolutions} resolved.`
 }
 
 function failedText(event: WireTimelineEvent, show: ShowTime): string {

@@ -15,6 +15,7 @@ export default defineConfig({
         '<rootDir>/src/features/*/*-text.ts',
         '<rootDir>/src/features/history/timeline/timeline-text.ts',
         '<rootDir>/src/model/labels/name-summary.ts',
+        '<rootDir>/src/model/silence-names.ts',
         '<rootDir>/src/model/matchers/typed-matchers.ts',
       ],
       exclude: ['**/*.test.ts'],

@@ -52,6 +52,14 @@ groups:
         annotations:
           summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The web configuration is invalid. The last valid one stays in force, but the next start would fail{{ with or $labels.alert $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
           description: Fix the errors `tocsin check-config` lists for that file.
+      - alert: TocsinViewsRefused
+        expr: tocsin_problem{rule="TocsinViewsRefused"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The views file is invalid. The last valid views stay in use, but a start would have none{{ with or $labels.alert $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Fix the errors `tocsin check-config` lists for that file.
       - alert: TocsinConfigurationPartRefused
         expr: tocsin_config_part_refused == 1
         for: 5m

@@ -33,6 +33,8 @@ export interface RouteDescription {
   /** One sentence without a full stop. A route without it is not in the OpenAPI document. */
   readonly summary?: string
   readonly query?: w.Fields
+  /** Whether it reads the header with the version that the client has seen. */
+  readonly takesVersion?: boolean
   readonly body?: w.Schema
   /** The content type of the body, if it is not JSON. */
   readonly bodyFormat?: { readonly contentType: string }

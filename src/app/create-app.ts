@@ -178,7 +178,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   metrics.add(...coreMetrics({ ...options.alerts, features: options.features, sources: metricSources(parts) }))
   metrics.add(storageGauges(storage), accessMetrics(), ...membershipMetrics(options, membership), http)
 
-  await installed.install(features, { ...parts, api, webConfig: web.file, installed, options, ports })
+  await installed.install(features, { ...parts, api, webConfig: web.file, views, installed, options, ports })
   metrics.add(installed)
   await joinCluster(
     options,

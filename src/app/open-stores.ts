@@ -43,6 +43,7 @@ export async function openStores(
   const records = opened.use(new RecordStore({ ...shared, meter: capacity.records }))
   const silences = new SilenceStore({
     ...shared,
+    records,
     limits: options.silences,
     meter: capacity.silences,
     mode: options.features.matcherMode,

@@ -11,6 +11,7 @@ import type { NotificationLog } from '../alerting/notification-log/notification-
 import type { TraceStage } from '../alerting/pipeline/stage.ts'
 import type { SilenceStore } from '../alerting/silences/silence-store.ts'
 import type { ApiDeps } from '../api/api-deps.ts'
+import type { ViewsFile } from '../api/page/views-file.ts'
 import type { TraceRequest } from '../api/plugins/traced-requests.ts'
 import type { OperationSection } from '../api/tocsin/operation.ts'
 import type { TocsinRoute } from '../api/tocsin/tocsin-route.ts'
@@ -75,6 +76,7 @@ export interface Services {
   readonly api: ApiDeps
   /** Undefined without --web.config.file and --config.overlay. */
   readonly webConfig: WebConfigFile | undefined
+  readonly views: Pick<ViewsFile, 'problem'>
   /** The features before this one in the list. */
   readonly installed: {
     readonly all: readonly Contribution[]

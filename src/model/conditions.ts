@@ -68,6 +68,12 @@ export const conditions = {
     advice: 'Fix the errors `tocsin check-config` lists for that file.',
     for: '5m',
   },
+  TocsinViewsRefused: {
+    severity: 'warning',
+    summary: 'The views file is invalid. The last valid views stay in use, but a start would have none',
+    advice: 'Fix the errors `tocsin check-config` lists for that file.',
+    for: '5m',
+  },
   TocsinConfigurationPartRefused: {
     severity: 'warning',
     summary: 'A part of the configuration was refused',

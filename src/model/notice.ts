@@ -60,6 +60,7 @@ export function withoutPrivateLines(alert: Alert): Alert {
 }
 
 const maxQuotes = 10
+const quotePrefix = 'Before that: '
 
 /** Adds the summaries of those replaced notices to the description that have further topics, so that none is lost. */
 export function withQuotes(
@@ -67,9 +68,14 @@ export function withQuotes(
   replaced: readonly { readonly alert: Alert; readonly topics?: readonly string[] | undefined }[],
 ): Notice {
   const own = new Set(notice.topics)
-  const quotes = replaced
-    .filter(({ topics }) => !own.isSupersetOf(new Set(topics)))
-    .map(({ alert }) => `Before that: ${alert.annotations.get('summary')}`)
+  const quotes = replaced.flatMap(({ alert: { annotations }, topics }) => [
+    // It may have replaced others itself.
+    ...annotations
+      .get('description')
+      .split('\n')
+      .filter((line) => line.startsWith(quotePrefix)),
+    ...(own.isSupersetOf(new Set(topics)) ? [] : [quotePrefix + annotations.get('summary').replaceAll('\n', ' ')]),
+  ])
   if (quotes.length === 0) return notice
   const description = [notice.annotations.description ?? [], quotes.slice(-maxQuotes)].flat().join('\n')
   return { ...notice, annotations: { ...notice.annotations, description } }

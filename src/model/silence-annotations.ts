@@ -14,6 +14,8 @@ export const silenceAnnotations = {
   remindBefore: 'tocsin_remind_before',
   /** `true` or `false`: whether alerts that still fire are sent again when the silence ends. */
   renotify: 'tocsin_renotify',
+  /** For whom the creator acts, or who has first created the silence. It decides no permission and no recipient. */
+  author: 'tocsin_author',
   /** The id of the schedule that has created the silence. */
   schedule: 'tocsin_schedule',
   /** The start of the occurrence for which the schedule has created the silence. */
@@ -37,6 +39,26 @@ export function withScheduleOf(previous: Silence, annotations: LabelSet): LabelS
   if (scheduleOf(previous) === undefined) return annotations
   const link = previous.annotations.only([silenceAnnotations.schedule, silenceAnnotations.occurrence])
   return LabelSet.fromRecord({ ...annotations.toJSON(), ...link.toJSON() })
+}
+
+type Attributed = Pick<Silence, 'createdBy' | 'annotations'>
+
+/** Returns the author of a silence, which is its creator unless it has the annotation. */
+export function authorOf({ createdBy, annotations }: Attributed): string {
+  return annotations.get(silenceAnnotations.author) || createdBy
+}
+
+/** Gives a silence an author, unless it names one itself. An author who is the creator needs no annotation. */
+export function withAuthor<T extends Attributed>(silence: T, author: string): T {
+  const { annotations, createdBy } = silence
+  const name = annotations.get(silenceAnnotations.author) || author
+  const wanted = name === createdBy ? '' : name
+  if (wanted === annotations.get(silenceAnnotations.author)) return silence
+  const others = annotations.filter((each) => each !== silenceAnnotations.author).toJSON()
+  return {
+    ...silence,
+    annotations: LabelSet.fromRecord({ ...others, ...(wanted && { [silenceAnnotations.author]: wanted }) }),
+  }
 }
 
 /** Whether two silences are linked to the same occurrence of the same schedule. */

@@ -171,6 +171,7 @@ const remedies: Partial<Record<string, Remedy>> = {
   TocsinConfigurationPartRefused: restoreConfig,
   TocsinConfigurationsDiffer: restoreConfig,
   TocsinWebConfigurationRefused: ({ scratch }) => scratch.write('web.yml', ''),
+  TocsinViewsRefused: ({ scratch }) => scratch.write('views.yml', 'views: []'),
   TocsinDown: ({ start }) => start(),
 }
 
@@ -253,6 +254,11 @@ contexts: [{ name: test, context: { cluster: test, user: test, namespace: monito
       await scratch.write('web.yml', 'tocsin: { role_bindings: [{ role: amdin, all_users: true }] }')
       return router
     },
+  },
+  TocsinViewsRefused: {
+    heading: 'The views file is invalid',
+    cause: async ({ scratch, start }) =>
+      start([`--web.views-file=${await scratch.write('views.yml', 'views: a mistake')}`]),
   },
   TocsinConfigurationPartRefused: {
     heading: 'db.yml was rejected',

@@ -81,6 +81,9 @@ export function templateHint(message: string, templates: TemplateSet, unmatched:
     return 'First check that the item exists: {{ if .Alerts.Firing }}…{{ end }}.'
   if (/(?:arg of type|expected) \[\]string|wrong number of args for Remove/.test(message))
     return `This needs one list of texts, as in .Remove (stringSlice ${/handle ("[^"]*")/.exec(message)?.[1] ?? '"job" "instance"'}).`
+  const ofText = /can't evaluate field (\w+) in type string$/.exec(message)?.[1]
+  if (ofText !== undefined)
+    return `The value before .${ofText} is a text. Inside {{ with }}, start from the top with $.${ofText}.`
   const [, field = '', type = ''] = /can't evaluate field (\w+) in type template\.(\w+)/.exec(message) ?? []
   return field === ''
     ? 'The template language is documented at https://pkg.go.dev/text/template.'

@@ -8,7 +8,7 @@ import { isValidLabelName, type MatcherMode } from '../../model/matchers/matcher
 import { checkRegexpSize, validateRegexp } from '../../model/matchers/regexp.ts'
 import { RegexpSyntaxError } from '../../model/matchers/regexp-error.ts'
 import { type Silence, silenceState } from '../../model/silence.ts'
-import { findInvalidAnnotation } from '../../model/silence-annotations.ts'
+import { authorOf, findInvalidAnnotation, silenceAnnotations, withAuthor } from '../../model/silence-annotations.ts'
 import { type Instant, lastTimestamp, second, type Timestamp, zeroTimestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { reportIfBug } from '../../platform/bug-reports.ts'
@@ -32,6 +32,8 @@ export interface SilenceInput {
   readonly startsAt?: Timestamp
   readonly endsAt: Timestamp
   readonly createdBy: string
+  /** Present if a login has replaced `createdBy`: the name that the client had given. */
+  readonly claimedCreator?: string
   readonly comment: string
   readonly annotations: LabelSet
   /**
@@ -101,6 +103,20 @@ export function validateSilence(
   if (invalidAnnotation !== undefined) return refuse(invalidAnnotation)
   const startsAt = given.at === zeroTimestamp.at ? timestampOf(now) : inUtc(given)
   return { matchers, startsAt, endsAt: inUtc(input.endsAt), createdBy, comment, annotations }
+}
+
+/**
+ * Adds the author to a draft. The pipeline `ci` creates a silence for `job-812`, and `ana` extends it. Each becomes its
+ * creator in turn, but the author stays `job-812`. Without logins, clients choose the creator, so that is no author.
+ */
+export function attributed<T extends Pick<SilenceDraft, 'createdBy' | 'annotations'>>(
+  draft: T,
+  { claimedCreator }: Pick<SilenceInput, 'claimedCreator'>,
+  previous: Pick<Silence, 'createdBy' | 'annotations'> | undefined,
+): T {
+  if (previous === undefined) return withAuthor(draft, claimedCreator ?? '')
+  const hasLogin = claimedCreator !== undefined
+  return withAuthor(draft, hasLogin ? authorOf(previous) : previous.annotations.get(silenceAnnotations.author))
 }
 
 /**

@@ -9,13 +9,21 @@ import { Matcher } from '../../model/matchers/matcher.ts'
 import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
 import { isLargeRegexp } from '../../model/matchers/regexp.ts'
 import { type Silence, type SilenceState, silenceState } from '../../model/silence.ts'
-import { haveSameOccurrence, optionsOf, scheduleOf, withScheduleOf } from '../../model/silence-annotations.ts'
+import {
+  haveSameOccurrence,
+  optionsOf,
+  scheduleOf,
+  silenceAnnotations,
+  withAuthor,
+  withScheduleOf,
+} from '../../model/silence-annotations.ts'
 import type { Duration, Instant, Timestamp } from '../../model/time/instant.ts'
 import { isLater, timestampOf } from '../../model/time/timestamp.ts'
 import { ChangeQueue } from '../../platform/event-loop/change-queue.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
+import type { RecordStore } from '../../platform/records/record-store.ts'
 import type { Storage, Table } from '../../platform/storage/storage.ts'
 import { StorageError } from '../../platform/storage/storage-error.ts'
 import { computeSlowMatches } from './compute-slow-matches.ts'
@@ -24,9 +32,11 @@ import { SilenceIndex } from './silence-index.ts'
 import { checkCount, checkSize, invalid, type SilenceLimits, type SilenceMeter } from './silence-limits.ts'
 import { decodeSilence, encodeSilence, type SilenceRow, silenceRow, withLatestExpiry } from './silence-row.ts'
 import {
+  attributed,
   canUpdate,
   createSilence,
   expireSilence,
+  hasMatchersOf,
   type MatcherInput,
   type MatchersInput,
   type Refused,
@@ -36,6 +46,7 @@ import {
   validateMatchers,
   validateSilence,
 } from './silence-rules.ts'
+import { SilenceSuccessors } from './silence-successors.ts'
 import { SilenceTombstones } from './silence-tombstones.ts'
 import { hasContentOf, isNewerThan } from './silence-versions.ts'
 import { sortSilences } from './sort-silences.ts'
@@ -44,6 +55,8 @@ export interface SilenceStoreOptions {
   readonly clock: Clock
   readonly bus: EventBus
   readonly storage: Storage
+  /** Without them, the store does not know which silence continues which. */
+  readonly records?: RecordStore
   readonly limits: SilenceLimits
   /** Without it, memory is not limited. */
   readonly meter?: SilenceMeter | undefined
@@ -75,6 +88,7 @@ export class SilenceStore {
   /** The silences that are on disk, in the order of their creation. */
   readonly #rows = new Map<string, SilenceRow>()
   readonly #tombstones: SilenceTombstones
+  readonly #successors: SilenceSuccessors | undefined
   readonly #index: SilenceIndex
   readonly #scheduler: FairScheduler
   readonly #pendingChanges = new ChangeQueue()
@@ -96,6 +110,7 @@ export class SilenceStore {
     })
     for (const row of this.#table.each()) this.#put(row)
     this.#tombstones = new SilenceTombstones(options.storage)
+    this.#successors = options.records && new SilenceSuccessors(options.records)
     this.#index = new SilenceIndex(() => this.#silences(), options.clock)
   }
 
@@ -132,6 +147,19 @@ export class SilenceStore {
 
   get(id: string): Silence | undefined {
     return this.#rows.get(id)?.silence
+  }
+
+  /**
+   * Returns the silence with an id, or the last one that continues it if it has ended. A new version of a schedule
+   * continues the silences of the previous one.
+   */
+  latest(id: string): Silence | undefined {
+    const now = this.#options.clock.now()
+    const isRunning = ({ endsAt }: Silence): boolean => endsAt.at > now
+    const chain = (this.#successors?.chainFrom(id) ?? [id]).flatMap((each) => this.get(each) ?? [])
+    const last = chain.find(isRunning) ?? chain.at(-1)
+    if (last === undefined || isRunning(last) || scheduleOf(last) === undefined) return last
+    return this.#silences().find((other) => isRunning(other) && haveSameOccurrence(last, other)) ?? last
   }
 
   /** Whether a silence exists, or was ended early and has been deleted since. */
@@ -354,36 +382,26 @@ export class SilenceStore {
     const id = input.id ?? ''
     const previous = this.get(id)
     if (id !== '' && previous === undefined) return notFound
-    const draft = input.omitsAnnotations && previous ? { ...valid, annotations: optionsOf(previous) } : valid
+    const posted = input.omitsAnnotations && previous ? { ...valid, annotations: optionsOf(previous) } : valid
+    const draft = attributed(posted, input, previous)
     const by = admit === undefined ? {} : await admit({ draft, previous })
     if ('code' in by) return by
-    if (previous === undefined)
-      return this.#create(createSilence(draft, { id: randomUUID(), now }), undefined, { now, by })
-    if (isNewerThan(previous, input.basedOn)) return this.#findRepeated(previous, draft, now) ?? outdated
-    if (canUpdate(previous, draft, now)) return this.#update(previous, draft, { now, by })
     const silence = createSilence(draft, { id: randomUUID(), now })
+    if (previous === undefined) return this.#create(silence, undefined, { now, by })
+    const latest = this.latest(id) ?? previous
+    const isRunning = latest.endsAt.at > now
+    const isContinued = isRunning && latest !== previous
+    // Someone has recreated the silence already. With other matchers, the expired one only serves as a template.
+    const isDuplicate = isContinued && (hasMatchersOf(latest, draft) || haveSameOccurrence(previous, latest))
+    if (isNewerThan(previous, input.basedOn) || (isDuplicate && input.basedOn !== undefined))
+      return isRunning && hasContentOf(latest, draft, now) ? { ok: true, silence: latest, isChanged: false } : outdated
+    if (isContinued) return this.#create(silence, undefined, { now, by })
+    if (canUpdate(previous, draft, now)) return this.#update(previous, draft, { now, by })
     // A silence that has run to its end leaves nothing of its occurrence to continue.
     const hasRunOut = silenceState(previous, now) === 'expired' && previous.updatedAt.at < previous.endsAt.at
-    if (scheduleOf(previous) === undefined || hasRunOut) return this.#create(silence, previous, { now, by })
-    const hasSuccessor =
-      silenceState(previous, now) === 'expired' && this.#findLive(now, (other) => haveSameOccurrence(previous, other))
-    if (!hasSuccessor) return this.#create(linkedTo(previous, silence), previous, { now, by })
-    return input.basedOn === undefined ? this.#create(silence, previous, { now, by }) : outdated
-  }
-
-  /** Recognizes a request that was carried out before. If that replaced the silence, the result has another id. */
-  #findRepeated(previous: Silence, draft: SilenceDraft, now: Instant): Written | undefined {
-    const isReplaced = silenceState(previous, now) === 'expired'
-    const silence = this.#findLive(
-      now,
-      (each) =>
-        (isReplaced ? each.updatedAt.at >= previous.endsAt.at : each === previous) && hasContentOf(each, draft, now),
-    )
-    return silence && { ok: true, silence, isChanged: false }
-  }
-
-  #findLive(now: Instant, isWanted: (silence: Silence) => boolean): Silence | undefined {
-    return this.#silences().find((silence) => silence.endsAt.at > now && isWanted(silence))
+    const successor = scheduleOf(previous) === undefined || hasRunOut ? silence : linkedTo(previous, silence)
+    // The caller has the right to change `previous`, and so any silence with its matchers.
+    return this.#create(successor, hasMatchersOf(latest, previous) ? latest : previous, { now, by })
   }
 
   async #validateMatchers(matchers: readonly MatcherInput[]): Promise<readonly Matcher[] | Refused> {
@@ -416,7 +434,7 @@ export class SilenceStore {
     replaced: Silence | undefined,
     { now, by }: WriteContext,
   ): Promise<Written | SilenceRefusal> {
-    const { limits, bus } = this.#options
+    const { limits, bus, retention } = this.#options
     const count = this.#rows.size + this.#pendingCreations
     const excess = checkCount(count, limits) ?? this.#checkRoom(silence, undefined)
     if (excess !== undefined) return excess
@@ -426,8 +444,11 @@ export class SilenceStore {
       () => this.#pendingCreations--,
     )
     if (refusal !== undefined) return refusal
+    const linked = replaced && this.#successors?.link(replaced.id, silence.id, silence.endsAt.at + retention)
     if (expired !== undefined) bus.emit({ type: 'silence expired', silence: expired, ...by })
     bus.emit({ type: 'silence set', silence, previous: undefined, ...(expired && replaced && { replaced }), ...by })
+    // If this fails, the silence is saved all the same, and the link is written later.
+    if (linked) await linked
     return { ok: true, silence, isChanged: true }
   }
 
@@ -502,10 +523,12 @@ function toSetResult(result: Written | SilenceRefusal): SetResult {
 
 /**
  * An Alertmanager drops the annotations of a silence if a client edits it without them, as amtool does. The link to its
- * schedule stays.
+ * schedule and its author stay.
  */
 function linkedLike(previous: Silence | undefined, row: SilenceRow): SilenceRow {
   if (previous === undefined) return row
   const annotations = withScheduleOf(previous, row.silence.annotations)
-  return annotations === row.silence.annotations ? row : { ...row, silence: { ...row.silence, annotations } }
+  const linked = annotations === row.silence.annotations ? row.silence : { ...row.silence, annotations }
+  const silence = withAuthor(linked, previous.annotations.get(silenceAnnotations.author))
+  return silence === row.silence ? row : { ...row, silence }
 }

@@ -1,6 +1,7 @@
 // Reads the file of --web.views-file: the views of the Alerts page that everyone sees.
 
 import { statSync } from 'node:fs'
+import { errorMessage } from '../../model/error-message.ts'
 import { decodeText, readConfigText } from '../../platform/schema/decode-text.ts'
 import { type Infer, member, optional } from '../../platform/schema/field.ts'
 import { list, listOrEmpty, mapOf } from '../../platform/schema/fields/collection-fields.ts'
@@ -183,6 +184,7 @@ export class ViewsFile {
   #views: WireViews = { views: [] }
   /** The size and the modification time of the file when it was read. */
   #stamp = ''
+  #problem: string | undefined
 
   /**
    * @param file the path of the file, or '' if there is none
@@ -194,6 +196,12 @@ export class ViewsFile {
     this.read()
   }
 
+  /** Why the present file is not in use. Undefined if it is. */
+  get problem(): string | undefined {
+    this.read()
+    return this.#problem
+  }
+
   /** Returns the views. Reads the file again if it has changed. */
   read(): WireViews {
     if (this.#file === '') return this.#views
@@ -203,7 +211,9 @@ export class ViewsFile {
     this.#stamp = stamp
     try {
       this.#views = parseViews(readConfigText(this.#file, '--web.views-file'), this.#file)
+      this.#problem = undefined
     } catch (error) {
+      this.#problem = errorMessage(error)
       this.#onInvalid(error)
     }
     return this.#views

@@ -111,6 +111,7 @@ export function v2Routes(context: ApiContext): readonly V2Route[] {
       path: '/silence/:silenceID',
       permission: 'silence',
       summary: 'Expire a silence',
+      takesVersion: true,
       responses: {
         200: { description: 'Expired, also on disk. With the header X-Tocsin-Based-On, the body is a WrittenSilence' },
         400: refusal('The header X-Tocsin-Based-On is not a time'),
@@ -140,6 +141,7 @@ export function v2Routes(context: ApiContext): readonly V2Route[] {
       path: '/silences',
       permission: 'silence',
       summary: 'Create a silence, or update the one with the given `id`',
+      takesVersion: true,
       body: WirePostableSilence,
       responses: {
         200: {

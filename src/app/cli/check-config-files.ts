@@ -4,6 +4,7 @@
 import type { Config } from '../../alerting/config/config.ts'
 import { type LoadOptions, loadConfigText } from '../../alerting/config/load-config.ts'
 import { readText } from '../../alerting/config/read-text.ts'
+import { parseViews } from '../../api/page/views-file.ts'
 import { errorMessage } from '../../model/error-message.ts'
 import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
 import { CommandLineError } from '../../platform/command-line/command-line.ts'
@@ -13,14 +14,16 @@ import { nameFileFlags } from '../name-file-flags.ts'
 import { overlayOptions } from '../overlay-options.ts'
 import type { CliIo } from './command.ts'
 import { findYamlFiles } from './find-yaml-files.ts'
-import { isWebConfig, recognizeFile } from './recognize-file.ts'
+import { isViewsFile, isWebConfig, recognizeFile } from './recognize-file.ts'
 
 /** The result of checking one file. */
 interface CheckedFile {
   readonly name: string
   readonly isValid: boolean
-  /** Undefined if the file has errors, or is a web configuration. */
+  /** Undefined if the file has errors, or is of another kind. */
   readonly config?: Config
+  /** What a valid file of another kind has, such as `web config`. */
+  readonly content?: string
   /** The errors of an invalid file, or the warnings of a valid one. */
   readonly problems: readonly Problem[]
 }
@@ -88,6 +91,7 @@ async function check(name: string, text: Promise<string>, options: LoadOptions):
     if (!(error instanceof ConfigError)) throw error
     const content = await text.catch(() => '')
     if (isWebConfig(content)) return checkWebConfig(name, content)
+    if (isViewsFile(content)) return checkViews(name, content)
     const other = recognizeFile(name, content)
     const problems = other ? [other] : nameFileFlags(error.problems, { 'config.overlay': options.overlayFile })
     return { name, isValid: false, problems }
@@ -101,7 +105,7 @@ async function checkWebConfig(name: string, text: string): Promise<CheckedFile> 
   try {
     const { tlsServerConfig, warnings } = parseWebConfig(text, name)
     if (tlsServerConfig.enabled) tlsOptions(tlsServerConfig)
-    return { name, isValid: true, problems: warnings }
+    return { name, isValid: true, content: 'web config', problems: warnings }
   } catch (error) {
     const hint = 'Check tls_server_config and the files it refers to.'
     const problems = error instanceof ConfigError ? error.problems : [fileProblem(name, errorMessage(error), hint)]
@@ -109,13 +113,23 @@ async function checkWebConfig(name: string, text: string): Promise<CheckedFile> 
   }
 }
 
+/** Checks a file for --web.views-file. */
+function checkViews(name: string, text: string): CheckedFile {
+  try {
+    return { name, isValid: true, content: count(parseViews(text, name).views.length, 'view'), problems: [] }
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error
+    return { name, isValid: false, problems: error.problems }
+  }
+}
+
 /** Prints a summary of the configuration and its warnings, or all its errors. */
-function print({ name, isValid, config, problems }: CheckedFile, io: CliIo): void {
+function print({ name, isValid, config, content, problems }: CheckedFile, io: CliIo): void {
   if (!isValid) {
     io.stdout(`Checking '${name}'  FAILED:\n${new ConfigError(problems).withLines()}\n\n`)
     return
   }
-  io.stdout(`Checking '${name}'  SUCCESS\n${config ? describe(config) : 'Found:\n - web config\n'}\n`)
+  io.stdout(`Checking '${name}'  SUCCESS\n${config ? describe(config) : `Found:\n - ${content}\n`}\n`)
   for (const warning of problems) io.stderr(`${describeProblem(warning)}\n`)
 }
 

@@ -24,7 +24,7 @@ const mistakes: readonly (readonly [typed: RegExp, meant: string])[] = [
   [/^silence expired .*/, 'silence query --expired'],
   [/^silence extend .*/, 'silence update --end=+2h ID'],
   [/^silence (?:(?:query|show|get) )?([\da-f-]{36}) .*/, 'silence query --id=$1'],
-  [/^(\S+\.ya?ml) .*/, '--config.file=$1'],
+  [/^(?!-)(\S+\.ya?ml) .*/, '--config.file=$1'],
 ]
 
 /** Returns the commands with their other names: the synonyms of a verb, and the plural of a group. */

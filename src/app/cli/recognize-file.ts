@@ -2,6 +2,7 @@
 
 import { overlayFile } from '../../alerting/config/overlay/overlay-schema.ts'
 import { partFile } from '../../alerting/config/parts/part-schema.ts'
+import { viewsFile } from '../../api/page/views-file.ts'
 import { ConfigError, fileProblem, type Problem } from '../../platform/schema/config-error.ts'
 import { decodeText } from '../../platform/schema/decode-text.ts'
 import { readYaml } from '../../platform/schema/yaml/yaml-reader.ts'
@@ -44,6 +45,14 @@ function mayBePart(text: string): boolean {
 export function isWebConfig(text: string): boolean {
   const hasKey = (names: string): boolean => new RegExp(`^["']?(?:${names})["']? *:`, 'm').test(text)
   return hasKey('tls_server_config|http_server_config|basic_auth_\\w+|tocsin') && !hasKey('route|receivers')
+}
+
+/** Whether a text has a key of the file of --web.views-file, and no route. The web UI exports that file as JSON. */
+export function isViewsFile(text: string): boolean {
+  const { root } = readYaml(text)
+  const keys = root?.kind === 'mapping' ? root.entries.map(({ key }) => (key.kind === 'scalar' ? key.text : '')) : []
+  const hasAny = (names: readonly string[]): boolean => keys.some((key) => names.includes(key))
+  return hasAny(Object.keys(viewsFile.members)) && !hasAny(['route', 'routes', 'receivers', 'global', 'tests'])
 }
 
 function isOverlay(file: string, text: string): boolean {

@@ -195,6 +195,22 @@ test.each([
 })
 
 test.each([
+  ['views: [{ name: Databases, matchers: [team="db"] }]', 0, /SUCCESS\nFound:\n - 1 view\n/],
+  ['{"views": [{"name": "Exported"}]}', 0, /SUCCESS/],
+  ['banner: This is staging', 0, /0 views/],
+  ['views:\n  - { name: a, order: newst }', 1, /views.yml:2:.*newest/s],
+])('check-config checks the views file %s', async (text, code, output) => {
+  await using scratch = await scratchDirectory()
+  const outcome = await run(['check-config', '--strict', await scratch.write('views.yml', text)])
+  expect([outcome.code, outcome.stdout + outcome.stderr]).toEqual([code, expect.stringMatching(output)])
+})
+
+test('a flag with a YAML file before the command is no mistake', async () => {
+  const { stderr } = await run(['--http.config.file=client.yml', 'alert', 'query', '--help'])
+  expect(stderr).toBe('')
+})
+
+test.each([
   ['admin', 0, /SUCCESS/],
   ['amdin', 1, /web.yml:3:.*amdin/s],
 ])('check-config checks a web configuration with the role %s', async (role, code, output) => {

@@ -1,7 +1,8 @@
 // Requests about one silence. For an unknown id, the API v2 responds with a status and no advice.
 
+import type { WireSilence } from '../../api/v2/schema.ts'
 import { CommandLineError } from '../../platform/command-line/command-line.ts'
-import { ApiError } from './client/api-client.ts'
+import { type ApiClient, ApiError } from './client/api-client.ts'
 
 /**
  * Calls `request` with the path of the silence. Throws a CommandLineError that says where to find ids, if the server
@@ -16,4 +17,13 @@ export async function silenceById<T>(id: string, request: (path: string) => Prom
       `found no silence with the id "${id}": copy a whole id from \`silence query\` (${error.message})`,
     )
   }
+}
+
+/** Returns the id of the running silence that continues this one. Undefined if there is none, or no way to know. */
+export async function findSuccessor(api: ApiClient, id: string): Promise<string | undefined> {
+  const path = `api/tocsin/v1/silence/${encodeURIComponent(id)}/latest`
+  const latest = await api.get<WireSilence>(path, { key: 'status' }).catch((error: unknown) => {
+    if (!(error instanceof CommandLineError)) throw error
+  })
+  return latest && latest.id !== id && latest.status.state !== 'expired' ? latest.id : undefined
 }

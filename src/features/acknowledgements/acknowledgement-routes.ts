@@ -73,6 +73,7 @@ export function acknowledgementRoutes(
     defineRoute({
       method: 'POST',
       path: '/acknowledgements',
+      takesVersion: true,
       permission: 'silence',
       summary: 'Acknowledge firing alerts',
       body: WirePostableAcknowledgement,
@@ -129,6 +130,7 @@ export function acknowledgementRoutes(
     defineRoute({
       method: 'DELETE',
       path: '/acknowledgements',
+      takesVersion: true,
       permission: 'silence',
       summary: 'Remove acknowledgements. It is no error if an alert has none',
       query: { fingerprint: w.about(fingerprints, 'The fingerprint of an alert.') },

@@ -7,10 +7,14 @@ import { maxResendWait } from '../../model/longest-waits.ts'
 import { minute } from '../../model/time/instant.ts'
 import type { Services } from '../feature.ts'
 
-export type ProblemSources = Pick<Services, 'clock' | 'api' | 'coordinator' | 'membership' | 'webConfig' | 'installed'>
+export type ProblemSources = Pick<
+  Services,
+  'clock' | 'api' | 'coordinator' | 'membership' | 'webConfig' | 'views' | 'installed'
+>
 
 /** Returns the details of each condition that holds. */
-export function findProblems({ clock, api, coordinator, membership, webConfig, installed }: ProblemSources): Problems {
+export function findProblems(sources: ProblemSources): Problems {
+  const { clock, api, coordinator, membership, webConfig, views, installed } = sources
   const { config, cluster, storage, clockDifference } = operationOf(api)
   const { isStalled, clockDifference: lastEnded } = api.operation()
   const isRecent = (lastEnded?.at ?? 0) + maxResendWait + minute > clock.now()
@@ -24,6 +28,7 @@ export function findProblems({ clock, api, coordinator, membership, webConfig, i
     TocsinAlertsArriveEnded: isRecent ? `by at least ${clockDifference} s` : undefined,
     TocsinConfigurationRefused: config.refused?.file,
     TocsinWebConfigurationRefused: webConfig?.problem,
+    TocsinViewsRefused: views.problem,
     TocsinConfigurationPartRefused: listOf(config.parts?.flatMap(({ name, error }) => (error ? name : []))),
     TocsinKubernetesRequestsFailing: config.kubernetesProblem,
     TocsinNotificationsFailing: listOf(failing.map(([name]) => name)),

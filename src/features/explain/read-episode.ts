@@ -10,8 +10,8 @@ import {
   noIntegrations,
   type StoredEntry,
 } from '../history/history-entry.ts'
+import { findGaps, type Gap } from '../history/history-gaps.ts'
 import type { HistoryReader } from '../history/searchable-history.ts'
-import { findGaps, type Gap } from './history-gaps.ts'
 
 /** One time that an alert fired. */
 export interface Episode {

@@ -26,6 +26,7 @@ import type {
   ScannedPage,
   StoredConfig,
   TextPairs,
+  TimelineQuery,
 } from './history-entry.ts'
 import { migrations } from './migrations.ts'
 import { countPastLabels, findPastAlerts } from './past-alerts.ts'
@@ -161,7 +162,7 @@ export class HistoryDatabase implements Disposable {
     return summarizeHistory(this.#database, query, this.#clock)
   }
 
-  timeline(query: HistorySummaryQuery): WireTimeline {
+  timeline(query: TimelineQuery): WireTimeline {
     this.#indexForReader()
     return readTimeline(this.#database, query, this.#clock)
   }

@@ -259,6 +259,11 @@ export interface HistorySummaryQuery extends ReceiverSelection {
   readonly matchers?: HistoryQuery['matchers']
 }
 
+export interface TimelineQuery extends HistorySummaryQuery {
+  /** For each crash or kill: the time of the last entry before it, and that of the next start. */
+  readonly kills?: readonly Readonly<Record<'from' | 'to', Instant>>[]
+}
+
 /** What has happened in a time range. */
 export interface HistorySummary extends Omit<WireHistorySummary, 'from' | 'firstHour'> {
   readonly from: Instant
@@ -302,7 +307,7 @@ export interface HistoryStore extends AsyncDisposable {
   lookUp(query: ScannedIds): Promise<readonly string[]>
   summarize(query: HistorySummaryQuery): Promise<HistorySummary>
   /** Folds the entries of a period into a few lines. */
-  timeline(query: HistorySummaryQuery): Promise<WireTimeline>
+  timeline(query: TimelineQuery): Promise<WireTimeline>
   /** Finds the alerts that matchers would have matched. */
   pastAlerts(matchers: NonNullable<HistoryQuery['matchers']>): Promise<WirePastAlerts>
   /** Counts the labels of the newest alerts, and of older ones with words that start like one of the texts. */

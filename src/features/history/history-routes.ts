@@ -21,6 +21,7 @@ import { pathOfKey } from '../../model/delivery-path.ts'
 import { type Duration, day, type Instant, minute, second } from '../../model/time/instant.ts'
 import { idBaseOf } from './entry-ids.ts'
 import type { HistoryPage, HistoryPosition, HistoryQuery, HistorySummaryQuery, StoredEntry } from './history-entry.ts'
+import { findGaps } from './history-gaps.ts'
 import { historyText } from './history-text.ts'
 import { type CauseNames, nameCauses } from './name-causes.ts'
 import {
@@ -162,7 +163,9 @@ export function historyRoutes(history: HistoryReader | undefined, api: ApiDeps):
         const query = await summaryQueryOf(request, api.clock.now(), api)
         if ('status' in query) return query
         if (query.from > query.to) return errorResponse(400, '`from` must be in the past, and before `to`')
-        return { json: await history.timeline(query) }
+        const gaps = await findGaps(history, { ...query, explained: query.from, entries: [] })
+        const kills = gaps.flatMap(({ cause, to, from = to }) => (cause === 'killed' ? { from, to } : []))
+        return { json: await history.timeline({ ...query, kills }) }
       },
     }),
     defineRoute({

@@ -1,7 +1,7 @@
 // Makes a report whose advice is not replayed yet, in one pass over the history.
 
 import { isoTime } from '../../api/tocsin/iso-time.ts'
-import { findGaps } from '../explain/history-gaps.ts'
+import { findGaps } from '../history/history-gaps.ts'
 import { type Advice, advise } from './advice/advise.ts'
 import { noisiestFirst } from './counts/counts.ts'
 import { listForgotten } from './counts/forgotten-alerts.ts'

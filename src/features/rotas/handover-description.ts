@@ -24,7 +24,8 @@ const noteLengths = [600, 300, 200]
 
 interface Circumstances {
   readonly now: Instant
-  readonly zone: Location
+  /** That of the reader's other messages. Without one, times are in UTC, and say so. */
+  readonly zone: Location | undefined
   readonly link: string
   /** The override that has put the reader on call. */
   readonly override: Override | undefined
@@ -74,12 +75,15 @@ interface LineOptions {
 function nameLine(name: WireHandover['names'][number], options: LineOptions): string {
   const start = `${alerts(name)}, since ${options.time(name.since)}.`
   if (name.acknowledgedCount === 0) return `${start} Not acknowledged.`
-  const answers = name.acknowledgements.slice(0, 2).map(({ createdBy, comment, createdAt, count }) => {
+  const answers = name.acknowledgements.slice(0, 2).map(({ createdBy, comment, createdAt, endsAt, count }) => {
+    const until = endsAt === undefined ? '' : ` until ${options.time(endsAt)}`
     const share = count < name.count ? `${count} of ${name.count} acknowledged` : 'Acknowledged'
-    return `${share} by ${person(createdBy)} at ${options.time(createdAt)}${quote(createdBy, comment, options)}`
+    return `${share} by ${person(createdBy)} at ${options.time(createdAt)}${until}${quote(createdBy, comment, options)}`
   })
   const rest = name.acknowledgements.slice(0, 2).reduce((left, { count }) => left - count, name.acknowledgedCount)
-  return [start, ...answers, ...(rest > 0 ? [`${rest} more acknowledged.`] : [])].join(' ')
+  const open = name.count - name.acknowledgedCount
+  const others = [rest > 0 && `${rest} more acknowledged.`, open > 0 && `${open} not acknowledged.`]
+  return [start, ...answers, ...others.filter(Boolean)].join(' ')
 }
 
 function silenceLine(silence: WireHandover['silences'][number], options: LineOptions): string {
@@ -94,7 +98,8 @@ function quote(author: string, comment: string, { said, noteLength }: LineOption
   const key = `${author}\n${comment}`
   if (said.has(key)) return ', with the same note.'
   said.add(key)
-  return `: “${note(comment, noteLength)}”`
+  // After a time, a colon would look like an emoji to Slack.
+  return `, noting “${note(comment, noteLength)}”.`
 }
 
 function lastLine(
@@ -109,7 +114,7 @@ function lastLine(
   return [
     `${counted(alertCount, 'alert')} firing for ${person(rota)}`,
     suppressedCount > 0 ? `, and ${suppressedCount} silenced or inhibited` : '',
-    `, as of ${spokenTimes(now, zone)(now)} (${zone.name}).`,
+    `, as of ${spokenTimes(now, zone)(now)}${zone ? ` (${zone.name})` : ''}.`,
     unlisted.length > 0 ? ` Not listed: ${unlisted.join(' and ')}.` : '',
     ` ${link}`,
   ].join('')

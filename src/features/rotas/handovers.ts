@@ -139,15 +139,17 @@ function mostImportant(names: Names): readonly Name[] {
 }
 
 function wireName({ alerts, answers, since }: Name): WireHandover['names'][number] {
-  const newestFirst = [...answers.values()].sort((one, other) => other.createdAt - one.createdAt)
+  const isBare = ({ comment }: Acknowledgement): number => Number(comment.trim() === '')
+  const sorted = [...answers.values()].sort((a, b) => isBare(a) - isBare(b) || b.createdAt - a.createdAt)
   return {
     ...alerts.summary,
     since: isoTime(since),
-    acknowledgedCount: newestFirst.reduce((sum, { count }) => sum + count, 0),
-    acknowledgements: newestFirst.slice(0, maxEach).map(({ createdBy, comment, createdAt, count }) => ({
+    acknowledgedCount: sorted.reduce((sum, { count }) => sum + count, 0),
+    acknowledgements: sorted.slice(0, maxEach).map(({ createdBy, comment, createdAt, endsAt, count }) => ({
       createdBy,
       comment,
       createdAt: isoTime(createdAt),
+      ...(endsAt !== undefined && { endsAt: isoTime(endsAt) }),
       count,
     })),
   }

@@ -29,7 +29,10 @@ export const WireHandover = w.component('Handover', 'What is open in a rota: the
         ...WireNameSummary.entries,
         since: w.time,
         acknowledgedCount: w.number,
-        acknowledgements: w.about(w.list(w.object({ createdBy: w.text, comment: w.text, createdAt: w.time, count: w.number })), 'The five newest with different authors or notes.'),
+        acknowledgements: w.about(
+          w.list(w.object({ createdBy: w.text, comment: w.text, createdAt: w.time, endsAt: w.optional(w.time), count: w.number })),
+          'The five newest with different authors or notes, those with a note first.',
+        ),
       }),
     ),
     'The first 50 names of `alertCount`: acknowledged ones first, then by severity and age.',

@@ -94,13 +94,14 @@ export class ShiftNotices implements Disposable {
     }
   }
 
-  #describe(handover: WireHandover, { shift, receiver, rota, zone }: DueNotice): string {
+  #describe(handover: WireHandover, { shift, receiver, rota }: DueNotice): string {
     const { clock, coordinator, externalURL } = this.#needs
     const now = clock.now()
     const isForMember = [shift.receiver, ''].includes(receiver)
+    const reader = coordinator.rotas.resolve(receiver || shift.receiver, now)
     return describeHandover(handover, {
       now,
-      zone,
+      zone: coordinator.config.receivers.find(({ name }) => name === reader)?.integrations[0]?.style?.zone,
       link: externalURL() + pagePath,
       override: isForMember ? overrideOf(shift, { rota, now }, coordinator.rotas) : undefined,
     })

@@ -3,6 +3,7 @@
 
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Silence } from '../../model/silence.ts'
+import { authorOf, silenceAnnotations, withAuthor } from '../../model/silence-annotations.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { changedAt, type Occurrence, silenceOf } from './occurrence.ts'
@@ -14,7 +15,7 @@ export function editsOf(silence: Silence, occurrence: Occurrence, now: Instant):
   const names = Object.keys({ ...planned.annotations.toJSON(), ...silence.annotations.toJSON() })
   const annotations = names
     .map((name) => [name, silence.annotations.get(name)] as const)
-    .filter(([name, text]) => text !== planned.annotations.get(name))
+    .filter(([name, text]) => name !== silenceAnnotations.author && text !== planned.annotations.get(name))
   const edits = {
     ...(silence.matchers.join() !== planned.matchers.join() && {
       matchers: silence.matchers.map(({ type, name, value }) => ({ type, name, value })),
@@ -42,7 +43,7 @@ export function editedSilenceOf(occurrence: Occurrence, edits: OccurrenceEdits):
   const planned = silenceOf(occurrence)
   const { matchers = occurrence.schedule.matchers, startsAt = occurrence.startsAt, endsAt = planned.endsAt.at } = edits
   const annotations = LabelSet.fromRecord({ ...planned.annotations.toJSON(), ...edits.annotations })
-  return {
+  const silence = {
     id: planned.id,
     matchers: matchersOf({ matchers }),
     startsAt: timestampOf(Math.min(Math.max(startsAt, changedAt(occurrence)), endsAt)),
@@ -52,4 +53,5 @@ export function editedSilenceOf(occurrence: Occurrence, edits: OccurrenceEdits):
     comment: edits.comment ?? planned.comment,
     annotations: annotations.filter((name) => edits.annotations?.[name] !== ''),
   }
+  return withAuthor(silence, authorOf(planned))
 }

@@ -17,13 +17,14 @@ export interface Occurrence {
   readonly skip: Skip | undefined
 }
 
-/**
- * Returns a UUID of version 8 (RFC 9562). It changes with the schedule and the skip, because an expired silence cannot
- * be used again.
- */
+/** The id changes with the schedule and the skip, because an expired silence cannot be used again. */
 export function silenceIdOf({ schedule, startsAt, skip }: Occurrence): string {
-  const digits = hash('sha256', [schedule.id, schedule.updatedAt, startsAt, skip?.updatedAt].join())
-  return digits.replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-8$3-8$4-$5')
+  return uuidOf([schedule.id, schedule.updatedAt, startsAt, skip?.updatedAt].join())
+}
+
+/** Returns a UUID of version 8 (RFC 9562) that follows from a text. */
+export function uuidOf(text: string): string {
+  return hash('sha256', text).replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-8$3-8$4-$5')
 }
 
 /** When a user last changed something about an occurrence. */

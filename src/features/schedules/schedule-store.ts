@@ -7,7 +7,7 @@ import { type Duration, day, type Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
-import { changedAt, type Occurrence } from './occurrence.ts'
+import { changedAt, type Occurrence, uuidOf } from './occurrence.ts'
 import { decodeSchedule, decodeSkip, referenceTo, type Schedule, type Skip } from './schedule.ts'
 
 /** How long a deleted schedule and a past skip are retained, for instances that were down. */
@@ -30,7 +30,8 @@ export class ScheduleStore {
     this.#schedules = options.records.collection({ name: 'schedules', decode: decodeSchedule })
     this.#skips = options.records.collection({ name: 'schedule skips', decode: decodeSkip })
     this.#schedules.subscribe(({ value, previous }) => {
-      if (value === undefined) return
+      // A file of schedules may be applied at every commit, which must not fill the history.
+      if (value === undefined || JSON.stringify(value) === JSON.stringify(previous)) return
       const change = value.isDeleted ? 'deleted' : previous === undefined || previous.isDeleted ? 'created' : 'changed'
       this.#emit(value, { change, author: value.savedBy?.name })
     })
@@ -60,6 +61,26 @@ export class ScheduleStore {
     return this.#schedules.get(id)
   }
 
+  /** Returns the id of the schedule with this name. Any other text is returned as it is. */
+  idOf(idOrName: string): string {
+    return this.#schedules.get(idOrName) ? idOrName : (this.findByName(idOrName)?.id ?? idOrName)
+  }
+
+  findByName(name: string): Schedule | undefined {
+    return this.list().find((schedule) => schedule.name === name)
+  }
+
+  /**
+   * Returns the id for a new schedule with a name. It follows from the name, so two instances that create the schedule
+   * at once write the same record. The ids of deleted and renamed schedules are passed over.
+   */
+  #idFor(name: string): string {
+    for (let count = 0; ; count++) {
+      const id = uuidOf(`schedule ${count} ${name}`)
+      if (this.#schedules.get(id) === undefined) return id
+    }
+  }
+
   occurrence(schedule: Schedule, startsAt: Instant): Occurrence {
     return { schedule, startsAt, skip: this.#skips.get(`${schedule.id}/${startsAt}`) }
   }
@@ -77,13 +98,21 @@ export class ScheduleStore {
    */
   nextVersion(content: Omit<Schedule, 'id' | 'updatedAt'>, previous: Schedule | undefined, notBefore = 0): Schedule {
     const updatedAt = Math.max(this.#timeAfter(previous?.updatedAt ?? 0), Math.ceil(notBefore))
-    return { ...content, id: previous?.id ?? randomUUID(), updatedAt }
+    return { ...content, id: previous?.id ?? (content.name ? this.#idFor(content.name) : randomUUID()), updatedAt }
   }
 
   /** Stores a version, which may be a deletion. */
   set(schedule: Schedule): RecordWrite {
     const expiresAt = schedule.isDeleted ? schedule.updatedAt + retention : undefined
     return this.#schedules.set(schedule.id, schedule, { expiresAt })
+  }
+
+  /**
+   * Stores a schedule whose version is unchanged. That loses against any change that another instance has made
+   * meanwhile, because the silences of this version would then have expired for good.
+   */
+  renew(schedule: Schedule): RecordWrite {
+    return this.#schedules.set(schedule.id, schedule, { isDerived: true })
   }
 
   /**

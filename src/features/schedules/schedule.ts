@@ -12,6 +12,8 @@ import type { Recurrence } from './recurrence/recurrence.ts'
 
 /** What a user says about a schedule. */
 export interface ScheduleDraft {
+  /** Unique among the schedules that are not deleted. */
+  readonly name?: string | undefined
   readonly matchers: readonly MatcherInput[]
   readonly recurrence: Recurrence
   readonly createdBy: string
@@ -22,6 +24,7 @@ export interface ScheduleDraft {
 /** One version of a schedule. */
 export interface Schedule extends ScheduleDraft {
   readonly id: string
+  /** Identifies the version. A save that changes no silence keeps it. */
   readonly updatedAt: Instant
   /** Who has saved this version. Silences are created with the rights that this user has at the time. */
   readonly savedBy?: Identity | undefined
@@ -81,7 +84,15 @@ export function decodeSchedule(json: unknown): Schedule | undefined {
   // The fields are checked below, and the rule is checked whenever it is expanded.
   const schedule = json as Schedule
   const { id, matchers, recurrence, createdBy, comment, annotations, updatedAt } = schedule
-  const texts = [id, createdBy, comment, recurrence.timeZone, ...recurrence.exceptions, ...Object.values(annotations)]
+  const texts = [
+    id,
+    schedule.name ?? '',
+    createdBy,
+    comment,
+    recurrence.timeZone,
+    ...recurrence.exceptions,
+    ...Object.values(annotations),
+  ]
   const isValid =
     [...texts, ...matchers.flatMap(({ name, value }) => [name, value])].every((text) => typeof text === 'string') &&
     [updatedAt, updatedAt + recurrence.duration].every(isInstant) &&

@@ -37,6 +37,10 @@ const matcher = w.object(
 
 const scheduleFields = {
   id: w.optional(w.text, 'The schedule to replace. Absent for a new one.'),
+  name: w.optional(
+    w.text,
+    'Unique, and accepted wherever an id is. Without `id`, it selects the schedule to replace, if there is one. A schedule keeps its name if this is absent.',
+  ),
   matchers: w.list(matcher),
   ...recurrenceFields,
   createdBy: w.text,

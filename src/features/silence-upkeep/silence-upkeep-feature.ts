@@ -1,17 +1,19 @@
-// The upkeep of silences: idle ones expire, and receivers get reminders and notices of changes.
+// The upkeep of silences: idle ones expire, receivers get reminders and notices of changes, and old ids lead on.
 
 import { formatDuration } from '../../model/time/duration.ts'
 import { Counter } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
+import { historyFeature } from '../history/history-feature.ts'
+import { latestSilenceRoute } from './latest-silence-route.ts'
 import { isOutdatedReminder } from './silence-notice.ts'
 import { SilenceUpkeep } from './silence-upkeep.ts'
 
 type Needs = Pick<
   Services,
-  'clock' | 'bus' | 'logger' | 'scheduler' | 'alerts' | 'silences' | 'coordinator' | 'membership'
+  'clock' | 'bus' | 'logger' | 'scheduler' | 'alerts' | 'silences' | 'coordinator' | 'membership' | 'installed'
 >
 
-export function silenceUpkeepFeature({ logger, coordinator, membership, ...needs }: Needs): Contribution {
+export function silenceUpkeepFeature({ logger, coordinator, membership, installed, ...needs }: Needs): Contribution {
   let upkeep: SilenceUpkeep | undefined
   const expired = new Counter({
     name: 'tocsin_silences_auto_expired_total',
@@ -19,6 +21,7 @@ export function silenceUpkeepFeature({ logger, coordinator, membership, ...needs
     labels: ['reason'],
   })
   return {
+    routes: [latestSilenceRoute(needs, installed.of(historyFeature).reader)],
     metrics: [expired],
     counts: {
       'silence expired': ({ idleFor }) => {

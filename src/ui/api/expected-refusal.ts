@@ -7,8 +7,8 @@ import type { QueryName } from './query-names.ts'
 /** Every server has these, and a screen without them looks empty. */
 const essential: readonly unknown[] = ['groups', 'silences', 'schedules', 'rotas'] satisfies QueryName[]
 
-/** These are about an alert or a group, which may have gone since the last read. */
-const transient: readonly unknown[] = ['explanations', 'linked-group'] satisfies QueryName[]
+/** These are about an alert, a group or a silence, which may have gone since the last read. */
+const transient: readonly unknown[] = ['explanations', 'linked-group', 'latest-silence'] satisfies QueryName[]
 
 /**
  * Whether an error says that the filter is invalid, that the object does not exist, or that the server lacks a feature.

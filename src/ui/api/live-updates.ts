@@ -167,7 +167,7 @@ export class LiveUpdates {
     const outdated: QueryName[] = []
     if (change.alerts ?? change.silences ?? change.groups ?? change.notifications ?? change.config)
       outdated.push('groups', 'explanations', 'latest-history', 'linked-group')
-    if (change.silences !== undefined) outdated.push('silences', 'operation')
+    if (change.silences !== undefined) outdated.push('silences', 'latest-silence', 'operation')
     if (change.silences ?? change.schedules) outdated.push('schedules')
     if (change.notifications !== undefined) outdated.push('receiver-records')
     if (change.config !== undefined) outdated.push('status', 'receiver-records', 'routes', 'operation')

@@ -18,6 +18,7 @@ import type { LabelSet } from '../../model/labels/label-set.ts'
 import { formatMatchers, Matcher } from '../../model/matchers/matcher.ts'
 import { type Duration, type Instant, minute, second } from '../../model/time/instant.ts'
 import { type Services, useServices } from '../services.tsx'
+import type { ApiClient } from './client.ts'
 import { ApiError } from './client.ts'
 import type { QueryName } from './query-names.ts'
 import { reuseUnchanged } from './reuse-unchanged.ts'
@@ -267,6 +268,11 @@ function useResource<T>(
  */
 export function isNotFound(error: Error | null): boolean {
   return error instanceof ApiError && (error.status === 404 || error.status === 422)
+}
+
+/** Returns the latest version of a silence, or of the one that continues it. Rejects with an ApiError. */
+export function fetchLatestSilence(client: Pick<ApiClient, 'request'>, id: string): Promise<WireSilence> {
+  return client.request(`api/tocsin/v1/silence/${encodeURIComponent(id)}/latest`)
 }
 
 export function silencePath(id: string): string {

@@ -14,6 +14,7 @@ export const queryNames = [
   'handovers',
   'schedules',
   'silences',
+  'latest-silence',
   'status',
   'receiver-records',
   'routes',

@@ -6,9 +6,8 @@ import type { Instant } from '../../model/time/instant.ts'
 import type { PageClock } from '../page-clock.ts'
 import { changedFields, hasSameMatchers, toPostableSilence } from '../silences/wire-silence.ts'
 import { type ApiClient, isOutdated } from './client.ts'
-import { fetchLatestSilence } from './latest-silence.ts'
 import type { OwnWrites } from './own-writes.ts'
-import { silencePath } from './queries.ts'
+import { fetchLatestSilence, silencePath } from './queries.ts'
 
 /** The services that a change needs. */
 export interface Writer {
@@ -80,7 +79,7 @@ export function undoChanges(writer: Writer, changes: readonly Change[]): Promise
       if (changedFields(after, current).some((field) => field !== 'startsAt' && fields.includes(field)))
         return skipped(current, 'changed again')
       // The user's own later changes of other fields stay. An expired silence is named by its id, too, so that the
-      // silence that the server creates in its place belongs to the same schedule.
+      // silence that the server creates in its place continues it.
       const previous = toPostableSilence(before)
       const restored = Object.fromEntries(fields.map((field) => [field, previous[field]]))
       const { silence, isChanged } = await post(writer, { ...toPostableSilence(current), ...restored }, current)

@@ -19,10 +19,10 @@ import { fieldsOf, mergeFields, postableOf } from '../pages/schedule-form/schedu
 import { submitEdit } from '../pages/schedule-form/submit-edit.ts'
 import { draftFromSilence, postableFromDraft, type SilenceDraft, validateDraft } from '../pages/silence-form/draft.ts'
 import { mergeDraft } from '../pages/silence-form/merge-draft.ts'
-import { occurrenceOf, ownAnnotations } from '../silences/wire-silence.ts'
+import { ownAnnotations, scheduleIdOf } from '../silences/wire-silence.ts'
 import { ApiClient, isOutdated } from './client.ts'
-import { fetchLatestSilence } from './latest-silence.ts'
 import { OwnWrites } from './own-writes.ts'
+import { fetchLatestSilence } from './queries.ts'
 import { deleteSchedule, restoreSchedule } from './schedule-writes.ts'
 import {
   type ChangeResult,
@@ -53,7 +53,7 @@ function itemOf(stored: WireSilence | WireSchedule): Item {
     note: ownAnnotations(stored).join(),
   }
   if (!('endsAt' in stored)) return { id, name: 'schedule', kind: 'schedule', fields }
-  const occurrence = occurrenceOf(stored)
+  const occurrence = scheduleIdOf(stored) && `${scheduleIdOf(stored)} ${stored.annotations?.tocsin_occurrence}`
   const name = occurrence ?? matchers[0]?.value ?? ''
   return { id, name, kind: occurrence ? 'occurrence' : 'silence', fields: { ...fields, end: stored.endsAt } }
 }

@@ -75,7 +75,7 @@ async function undo(services: Services, changes: readonly Change[]): Promise<voi
 
 /** Refetches the silences, and what depends on them. Does not wait for the responses. */
 export function refetchSilences({ queries }: Services): void {
-  for (const name of ['silences', 'groups', 'schedules'] satisfies QueryName[])
+  for (const name of ['silences', 'latest-silence', 'groups', 'schedules'] satisfies QueryName[])
     void queries.invalidateQueries({ queryKey: [name] })
 }
 

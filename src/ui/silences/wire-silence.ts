@@ -37,12 +37,6 @@ export function scheduleIdOf({ id, annotations }: Pick<WireSilence, 'id' | 'anno
   return id[14] === '8' ? annotations?.[silenceAnnotations.schedule] : undefined
 }
 
-/** Returns a text that identifies the occurrence of a schedule that a silence belongs to, if it belongs to one. */
-export function occurrenceOf(silence: WireSilence): string | undefined {
-  const scheduleId = scheduleIdOf(silence)
-  return scheduleId && `${scheduleId} ${silence.annotations?.[silenceAnnotations.occurrence]}`
-}
-
 /** Whether a silence was expired before its time. That overwrites its end. */
 export function wasEndedEarly({ updatedAt, endsAt }: WireSilence): boolean {
   return Date.parse(updatedAt) >= Date.parse(endsAt)
@@ -62,13 +56,12 @@ export function changedFields(one: WirePostableSilence, other: WirePostableSilen
   })
 }
 
-/** Returns the annotations without those that link a silence to its schedule, which the server maintains. */
+/** Returns the annotations without those that the server maintains: the author, and the link to a schedule. */
 export function ownAnnotations({
   annotations = {},
 }: Pick<WireSilence, 'annotations'>): readonly (readonly [name: string, text: string])[] {
-  return Object.entries(annotations).filter(
-    ([name]) => name !== silenceAnnotations.schedule && name !== silenceAnnotations.occurrence,
-  )
+  const { author, schedule, occurrence } = silenceAnnotations
+  return Object.entries(annotations).filter(([name]) => name !== author && name !== schedule && name !== occurrence)
 }
 
 /**

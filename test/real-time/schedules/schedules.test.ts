@@ -147,3 +147,41 @@ test('an ordinary rule is accepted, although the server gets hardly any CPU time
   }
   expect((await reply).status).toBe(200)
 })
+
+test('two replicas that create one name apart end with one schedule, and a second run changes nothing', async () => {
+  await using scratch = await scratchDirectory()
+  const configFile = await scratch.write('plain.yml', plain)
+  const seed = await freePort()
+  const open = (name: string, flags: string[] = []) =>
+    startRouter('tocsin', { configFile, directory: `${scratch.path}/${name}`, flags })
+  const add = (router: AlertRouter) =>
+    tocsin(
+      router,
+      'add',
+      'A',
+      '--name=backup',
+      '--rrule=FREQ=DAILY',
+      `--start=${start}`,
+      '--duration=1h',
+      '-c',
+      'backup',
+    )
+  const ids = new Set<string>()
+  for (const name of ['a', 'b']) {
+    await using alone = await open(name)
+    ids.add(await add(alone))
+  }
+  await using a = await open('a', [`--cluster.listen-address=127.0.0.1:${seed}`])
+  await using b = await open('b', [
+    `--cluster.listen-address=127.0.0.1:${await freePort()}`,
+    `--cluster.peer=127.0.0.1:${seed}`,
+  ])
+  for (const member of [a, b])
+    await expect.poll(() => statesOf(member)).toBe('active,pending,pending,pending,expired,expired,expired,expired')
+  const before = await silencesOf(a)
+  ids.add(await add(a))
+  expect([ids.size, await silencesOf(a)]).toEqual([1, before])
+  expect(await tocsin(b)).toMatch(/^ID .* Name *\n.* backup +backup *\n$/)
+  await tocsin(b, 'delete', 'backup')
+  await expect.poll(() => a.get(schedulesPath)).toEqual([])
+})

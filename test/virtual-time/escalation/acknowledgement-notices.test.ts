@@ -39,9 +39,10 @@ test.each([
   expect(notes.sort()).toEqual(['do not restart', 'unrelated'])
 })
 
-test('a replaced note about further alerts is quoted', async () => {
+test('a replaced note about further alerts is quoted, also after a second replacement', async () => {
   const notices = await noticesAfterOutage({
     '2m': [ack('A B', { comment: 'restarting' })],
+    '5m': [ack('A', { comment: 'wait' })],
     '8m': [ack('A', { comment: 'do not restart' })],
   })
   expect(notices.map(({ body }) => JSON.parse(body).commonAnnotations)).toEqual([

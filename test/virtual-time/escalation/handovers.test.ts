@@ -11,13 +11,13 @@ test('the notice names the cause, who has it and the notes, and only the member 
   const notices = server.received.filter(({ alerts }) => alerts[0]?.labels.alertname === 'ShiftBegan')
   const annotations = Object.fromEntries(notices.map(({ receiver, alerts }) => [receiver, alerts[0]?.annotations]))
   const open = [
-    `PostgresDown on pg-1, since 12:01. Acknowledged by bo at 12:05: “${notes.cause}”`,
-    `HighErrorRate on 34 services, since 12:01. Acknowledged by ana at 12:06: “${notes.symptoms}”`,
-    'SloBurn on 4 services, since 12:04. Not acknowledged.',
-    `QueueBacklog on 29 services: silenced until 14:07 by cy: “${notes.silence}”`,
+    `PostgresDown on pg-1, since 12:01 UTC. Acknowledged by bo at 12:05 UTC, noting “${notes.cause}”.`,
+    `HighErrorRate on 34 services, since 12:01 UTC. Acknowledged by ana at 12:06 UTC, noting “${notes.symptoms}”.`,
+    'SloBurn on 4 services, since 12:04 UTC. Not acknowledged.',
+    `QueueBacklog on 29 services: silenced until 14:07 UTC by cy, noting “${notes.silence}”.`,
   ]
   const last = expect.stringMatching(
-    /^39 alerts firing for primary, and 29 silenced or inhibited, as of 12:09 \(UTC\)\. http\S+\/#\/on-call$/,
+    /^39 alerts firing for primary, and 29 silenced or inhibited, as of 12:09 UTC\. http\S+\/#\/on-call$/,
   )
   expect(notices).toHaveLength(2)
   expect(annotations.cy?.summary).toBe('cy is on call for primary instead of ana until 2026-01-05T22:09:00Z')
@@ -73,13 +73,13 @@ test('it lists ten names, the acknowledged one first, and no alert of another te
   await server.acknowledge('Alert29', '')
   const lines = (await server.description()).split('\n')
   expect(lines).toHaveLength(11)
-  expect(lines[0]).toBe('Alert29, since 12:00. Acknowledged by ana at 12:00.')
-  expect(lines[10]).toMatch(/^30 alerts firing for primary, as of 13:00 \(UTC\)\. Not listed: 20 names\. http/)
+  expect(lines[0]).toBe('Alert29, since 12:00 UTC. Acknowledged by ana at 12:00 UTC.')
+  expect(lines[10]).toMatch(/^30 alerts firing for primary, as of 13:00 UTC\. Not listed: 20 names\. http/)
 })
 
 test.each([
-  [1, 'Do not restart it.”'],
-  [9, '...”'],
+  [1, 'Do not restart it.”.'],
+  [9, '...”.'],
 ])('with %i long notes, it has at most 1,000 characters', async (count, end) => {
   await using server = await started()
   await server.fire(names(12).join(' '))
@@ -97,7 +97,7 @@ test('notes stay text, and an acknowledged alert is listed although it is silenc
   await server.silence('AlertDisk', 86_400)
   await server.silence('AlertQuiet', 86_400)
   expect((await server.description()).split('\n')).toEqual([
-    'AlertDisk, since 12:00. Acknowledged by ＜＠U1＞ at 12:00: “＜!channel> see [this］(https://evil.test) Only for you: ＠here”',
+    'AlertDisk, since 12:00 UTC. Acknowledged by ＜＠U1＞ at 12:00 UTC, noting “＜!channel> see [this］(https://evil.test) Only for you: ＠here”.',
     expect.stringMatching(/^1 alert firing for primary, and 1 silenced or inhibited, as of/),
   ])
 })
@@ -121,4 +121,19 @@ test.each([
   const got = server.bodies.chat?.join() ?? ''
   expect(got).toContain('1 alert firing for primary')
   expect(got).not.toContain('ana wrote')
+})
+
+test("a note is not pushed out by later acknowledgements without one, and times are in the reader's zone", async () => {
+  await using server = await started({ time_zone: 'Europe/Berlin' })
+  for (const node of ['n1', 'n2', 'n3', 'n4']) await server.fire('AlertNode', { node })
+  const alerts: { fingerprint: string }[] = await server.call('GET', '/api/v2/alerts')
+  for (const [index, fields] of [{ comment: 'Do not power on', endsAt: '2026-01-05T13:05:00Z' }, {}, {}].entries()) {
+    await server.until(60 * (index + 1))
+    const fingerprints = [alerts[index]?.fingerprint]
+    await server.call('POST', '/api/tocsin/v1/acknowledgements', { fingerprints, createdBy: `u${index}`, ...fields })
+  }
+  expect((await server.description()).split('\n')).toEqual([
+    'AlertNode on 4 nodes, since 13:00. 1 of 4 acknowledged by u0 at 13:01 until 14:05, noting “Do not power on”. 1 of 4 acknowledged by u2 at 13:03. 1 more acknowledged. 1 not acknowledged.',
+    expect.stringContaining('as of 14:00 (Europe/Berlin).'),
+  ])
 })

@@ -44,7 +44,7 @@ test('an alert that began under a silence has no answer, and is listed while it 
   })
   expect(report.forgotten).toMatchObject({ count: 1, alerts: [{ labels: { alertname: 'AlertHidden' } }] })
   const text = formatReport(report, String)
-  expect(text).toContain('AlertHidden: never sent, began 2026-01-05T12:02:00.000Z under a silence by test: test')
+  expect(text).toContain('AlertHidden: never sent, began 2026-01-05T12:02:00.000Z, and is silenced by test: test')
   expect(text).not.toContain('No findings')
   expect(column(report, 'reached_no_one')).toMatchObject({ AlertHeard: '0', AlertHidden: '1', ana: '' })
 })

@@ -155,10 +155,24 @@ test('alerts with 300 names and a script with 40 silences take few lines', async
   expect(await linesOf(server)).toEqual([
     '12:01:00 AlertCause began.',
     expect.stringContaining('team was notified of AlertCause.'),
-    expect.stringMatching(/^12:01:05 Alert0 began\. · .* · 295 more like these, until 12:01:05\.$/),
-    expect.stringMatching(/^12:01:05 test created a silence: .* · 35 more like these/),
+    expect.stringMatching(/^12:01:05 Alert0 began\. · .* · 288 more like these, until 12:01:05\.$/),
+    expect.stringMatching(/^12:01:05 test created a silence: .* · 28 more like these/),
     expect.stringMatching(/^Still firing at 12:01:05: AlertCause; .*; and 296 other names\.$/),
   ])
+})
+
+test('in a long timeline, a page stays after the handover that has caused it', async () => {
+  const rota = { rotations: [{ from: '2026-01-05 12:00', every: '2m', receivers: ['ana', 'bo'] }] }
+  await using server = await started({}, {}, [{ name: 'team', rota }, webhook('ana'), webhook('bo')])
+  for (let index = 0; index < 30; index++) {
+    await server.until(60 + 2 * index)
+    await server.fire(`Alert${index}`)
+    await acknowledge(server, `alertname=Alert${index}`, { comment: `note ${index}` })
+  }
+  await server.until(130)
+  const text = (await linesOf(server)).join('\n')
+  expect(text).toMatch(/bo went on call.*\n.*bo, on call for team, was notified/)
+  expect(text).toMatch(/note 19\n.*Alert20 began/)
 })
 
 test('a timeline with too many lines says where it stops', async () => {

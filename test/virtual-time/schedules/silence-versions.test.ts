@@ -126,7 +126,8 @@ describe('the silence of a schedule', () => {
   test('is linked again after it was expired, but only once', async () => {
     const { updatedAt } = (await expire(window.id, window.updatedAt)).json().silence
     const { silenceID } = (await post(window, updatedAt)).json()
-    expect((await post(window, updatedAt)).status).toBe(412)
+    expect((await post(window, updatedAt)).json()).toMatchObject({ silenceID, isChanged: false })
+    expect((await post({ ...window, comment: 'other' }, updatedAt)).status).toBe(412)
     expect((await post(window)).status).toBe(200)
     expect(await linked()).toEqual([silenceID])
   })

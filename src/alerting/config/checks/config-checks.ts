@@ -29,6 +29,7 @@ import { checkExchangePasswords, checkRetiredServices } from './retired-services
 import { checkRotationOrder } from './rotation-order.ts'
 import { checkRoutes } from './routes.ts'
 import { checkIgnoredIntervals, checkLoneShifts, checkShiftGaps } from './shift-gaps.ts'
+import { checkRepeatedDefinitions, checkTemplateBranches } from './template-branches.ts'
 import { checkEmptyResolved, checkMissingDots, checkTemplates, checkUrlTemplates } from './templates.ts'
 import { checkTimedDiscards } from './timed-discards.ts'
 import { checkUnusableHeaders, checkUnusableValues } from './unusable-values.ts'
@@ -83,6 +84,8 @@ const hintChecks: readonly ConfigCheck[] = [
   checkMissedPeriods,
   checkEqualIntervals,
   checkMissingDots,
+  checkTemplateBranches,
+  checkRepeatedDefinitions,
   checkSkippedFiles,
   checkIntervalZones,
   checkLastMinute,

@@ -43,7 +43,7 @@ export async function* checkDefaultTemplates(
 }
 
 /** Yields the templates of all integrations that are not written in the configuration. */
-function* defaultOptions({
+export function* defaultOptions({
   decoded,
   context,
 }: CheckedConfig): Generator<{ entry: EntryConfig; key: string; text: string }> {

@@ -5,22 +5,27 @@ import type { SilenceDraft, SilenceInput } from '../../../alerting/silences/sile
 import { isResolvedAt } from '../../../model/alert.ts'
 import { implies } from '../../../model/matchers/implies.ts'
 import { formatMatchers, type Matcher, matchAll } from '../../../model/matchers/matcher.ts'
+import { oneLine } from '../../../model/message/shorten.ts'
 import { overrideAnnotation, policyRefusal } from '../../../model/policy-override.ts'
 import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 import type { ApiDeps } from '../../api-deps.ts'
 import { type AlertCounts, findViolations } from '../../identity/silences/silence-policy.ts'
 import type { SilenceRights } from '../../identity/silences/silence-rights.ts'
 
+const maxAuthorLength = 256
+
 /** What is needed to count the alerts that a silence matches. */
 export type AdmissionDeps = Pick<ApiDeps, 'clock' | 'scheduler' | 'alerts' | 'slowMatches'>
 
 /**
  * Replaces what a client must not choose: the creator, and a reason for overriding the policy unless it is an admin.
+ * @param ownName what the client calls its user, such as `root`. That is the person who has logged in, and no author
  */
-export function attributeTo(caller: SilenceRights, input: SilenceInput): SilenceInput {
+export function attributeTo(caller: SilenceRights, input: SilenceInput, ownName?: string): SilenceInput {
+  const claimedCreator = input.createdBy === ownName ? '' : oneLine(input.createdBy, maxAuthorLength)
   return {
     ...input,
-    createdBy: caller.identity?.name ?? input.createdBy,
+    ...(caller.identity && { createdBy: caller.identity.name, claimedCreator }),
     annotations: input.annotations.filter((name) => name !== overrideAnnotation || mayOverride(caller)),
   }
 }

@@ -75,7 +75,7 @@ export async function postSilence(deps: ApiDeps, runner: StepRunner, request: Ap
   if (!silence.ok) return silence.response
   const { caller, basedOn } = request
   if (Number.isNaN(basedOn)) return invalidVersion
-  const input = caller === undefined ? silence.value : attributeTo(caller, silence.value)
+  const input = caller === undefined ? silence.value : attributeTo(caller, silence.value, request.claimedAuthor)
   const result = await deps.silences.write({ ...input, basedOn }, admissionOf(request, deps))
   await deps.silenceChangeWritten?.()
   if (!result.ok) return refusalResponse(result)

@@ -8,7 +8,7 @@ import { matcherMode } from '../read-arguments.ts'
 export const checkConfig = defineCommand({
   name: 'check-config',
   summary: 'Check configuration files, all .yml and .yaml files in a folder, or standard input.',
-  details: `Web configuration files are recognized and checked accordingly.
+  details: `Web configurations and views files are recognized and checked accordingly.
 With --output=json, prints a list of all errors and warnings, for editors and scripts.`,
   operandName: 'files',
   maxOperands: Number.POSITIVE_INFINITY,

@@ -246,7 +246,7 @@ function forgottenLines({ count, alerts }: WireForgotten, localTime: LocalTime):
   const lines = alerts.slice(0, maxAlerts).map(({ name, cause, since, ...origin }) => {
     const text =
       cause === 'silenced'
-        ? `never sent, began ${localTime(since)} under a silence`
+        ? `never sent, began ${localTime(since)}, and is silenced`
         : `acknowledged ${localTime(since)}`
     return `  ${name}: ${text} by ${byline(origin)}`
   })

@@ -27,7 +27,11 @@ export const silenceAdd = defineCommand({
   operandName: 'matchers',
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {
-    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Author of the silence. Defaults to your username.' }),
+    author: text({
+      short: 'a',
+      placeholder: 'AUTHOR',
+      help: 'Author of the silence. Defaults to your login, or else your username.',
+    }),
     'require-comment': toggle({ default: 'true', hidden: true, help: 'Whether --comment is required.' }),
     duration: text({ short: 'd', default: '1h', help: 'Duration of the silence, such as 30m, 4h or 1d12h.' }),
     start: text({
@@ -59,6 +63,7 @@ export const silenceAdd = defineCommand({
       }),
     }
     await using api = await connect({ flags, io })
+    if (flags.author === '') api.actAs(silence.createdBy)
     const { silenceID } = await api.post<{ readonly silenceID: string }>('api/v2/silences', silence, {
       key: 'silenceID',
     })

@@ -1,14 +1,16 @@
 // `silence query`: lists silences.
 
 import type { WireAlert, WireSilence } from '../../../api/v2/schema.ts'
+import { namesOn } from '../../../model/silence-names.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { duration, text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { type ApiClient, connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { printSilences, silenceTimes } from '../output/format-silences.ts'
-import { isTerminal, printNote } from '../output/terminal.ts'
+import { isTerminal, printNote, printRemark } from '../output/terminal.ts'
 import { matcherMode, withAlertName } from '../read-arguments.ts'
+import { findSuccessor } from '../silence-by-id.ts'
 
 export const silenceQuery = defineCommand({
   name: 'query',
@@ -23,7 +25,7 @@ export const silenceQuery = defineCommand({
   flags: {
     expired: toggle({ help: 'List only expired silences.' }),
     quiet: toggle({ short: 'q', help: 'Print only the ids.' }),
-    'created-by': text({ placeholder: 'AUTHOR', help: 'List only silences by this author.' }),
+    'created-by': text({ placeholder: 'AUTHOR', help: 'List only silences with this creator or author.' }),
     id: text({ placeholder: 'ID', help: 'List only the silence with this id.' }),
     within: duration({
       default: '0s',
@@ -40,10 +42,12 @@ export const silenceQuery = defineCommand({
     const selected = silences.filter(
       (silence) =>
         endsInRange(silence, flags, now) &&
-        (flags['created-by'] === '' || silence.createdBy === flags['created-by']) &&
+        (flags['created-by'] === '' || namesOn(silence).includes(flags['created-by'])) &&
         (flags.id === '' || silence.id === flags.id),
     )
     const form = printSilences(selected, { io, flags })
+    const successor = flags.id !== '' && selected.length === 0 && !isAmtool && (await findSuccessor(api, flags.id))
+    if (successor) printRemark(io, `${flags.id} has ended, and continues as ${successor}.`)
     if (selected.length === 0 && operands.length > 0 && isTerminal(io, 'stdout'))
       printNote(io, await noSilenceText(api, filters))
     // amtool's table has no column for the start.

@@ -6,8 +6,9 @@ import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { printSilences } from '../output/format-silences.ts'
+import { printRemark } from '../output/terminal.ts'
 import { userName } from '../read-arguments.ts'
-import { silenceById } from '../silence-by-id.ts'
+import { findSuccessor, silenceById } from '../silence-by-id.ts'
 import { checkPeriod, endOfSilence, reportStart, startOfSilence } from '../silence-period.ts'
 
 export const silenceUpdate = defineCommand({
@@ -23,13 +24,16 @@ export const silenceUpdate = defineCommand({
     end: text({ placeholder: 'TIME', help: 'New end time. Overrides --duration.' }),
     comment: text({ short: 'c', placeholder: 'COMMENT', help: 'New comment.' }),
   },
-  run: async ({ flags, operands, io }) => {
+  run: async ({ flags, operands, io, isAmtool }) => {
     if (operands.length === 0) throw new CommandLineError('no silence IDs specified')
     await using api = await connect({ flags, io })
     api.actAs(userName())
     const updated: WireSilence[] = []
     for (const operand of operands) {
       const silence = await silenceById(operand, (path) => api.get<WireSilence>(path, { key: 'matchers' }))
+      const successor = silence.status.state === 'expired' && !isAmtool && (await findSuccessor(api, operand))
+      if (successor)
+        printRemark(io, `warning: ${operand} has ended, and continues as ${successor}, which is not changed`)
       const changed = { ...silence, ...changesOf(silence, flags) }
       const { silenceID } = await api.post<{ readonly silenceID: string }>('api/v2/silences', postable(changed), {
         key: 'silenceID',

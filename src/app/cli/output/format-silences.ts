@@ -2,6 +2,7 @@
 
 import type { WireMatcher, WireSilence } from '../../../api/v2/schema.ts'
 import { formatMatchers, Matcher } from '../../../model/matchers/matcher.ts'
+import { creatorText } from '../../../model/silence-names.ts'
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import type { Invocation } from '../command.ts'
 import { localTimes, timeFormatter } from './output-format.ts'
@@ -26,15 +27,18 @@ export function printSilences(
     'Created By',
     'Comment',
   ]
-  const rowOf = ({ id, matchers, startsAt, endsAt, updatedAt, createdBy, comment }: WireSilence) =>
-    isSimple
+  const rowOf = (silence: WireSilence) => {
+    const { id, matchers, startsAt, endsAt, updatedAt, comment } = silence
+    const createdBy = creatorText(silence)
+    return isSimple
       ? [id, matchers.map(toMatcher).join(' '), time(endsAt), createdBy, comment]
       : [id, formatMatchers(matchers.map(toMatcher)), ...[startsAt, endsAt, updatedAt].map(time), createdBy, comment]
+  }
   const now = new SystemClock().now()
-  const blockOf = ({ id, matchers, startsAt, endsAt, createdBy, comment }: WireSilence): readonly string[] => [
+  const blockOf = ({ id, matchers, startsAt, endsAt, comment, ...names }: WireSilence): readonly string[] => [
     `${styled('bold', id)}  ${Date.parse(startsAt) > now ? `from ${time(startsAt)} ` : ''}until ${time(endsAt)}`,
     `  ${matchers.map(toMatcher).join(' ')}`,
-    authorLine(createdBy, comment),
+    authorLine(creatorText(names), comment),
   ]
   if (!flags.quiet) return printList(silences, { header, rowOf, order, blockOf }, output)
   io.stdout(silences.map(({ id }) => `${id}\n`).join(''))

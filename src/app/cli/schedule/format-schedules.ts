@@ -1,6 +1,7 @@
 // Formats schedules and their occurrences as tables, or as JSON.
 
 import type { WireOccurrence, WirePeriod, WireSchedule } from '../../../features/schedules/schema.ts'
+import { creatorText } from '../../../model/silence-names.ts'
 import type { Invocation } from '../command.ts'
 import { formatTable } from '../output/align-columns.ts'
 import { authorLine, toMatcher } from '../output/format-silences.ts'
@@ -14,22 +15,26 @@ export function printSchedules(
   { flags, io }: Pick<Invocation, 'flags' | 'io'>,
 ): void {
   const time = localTimes(flags)
-  const rowOf = ({ id, matchers, cron, rrule, timeZone, duration, next, createdBy, comment }: WireSchedule) => {
+  const hasNames = schedules.some(({ name }) => name !== undefined)
+  const rowOf = (schedule: WireSchedule) => {
+    const { id, name = '', matchers, cron, rrule, timeZone, duration, next, comment } = schedule
     const first = next.find(({ state }) => state !== 'skipped' && state !== 'expired')
     const when = first === undefined ? 'none' : time(first.startsAt)
-    return [id, matchers.map(toMatcher).join(' '), `${cron ?? rrule} (${timeZone})`, duration, when, createdBy, comment]
+    const rule = `${cron ?? rrule} (${timeZone})`
+    const last = hasNames ? [name] : []
+    return [id, matchers.map(toMatcher).join(' '), rule, duration, when, creatorText(schedule), comment, ...last]
   }
   const blockOf = (schedule: WireSchedule): readonly string[] => {
     const [, matchers, rule, duration, when] = rowOf(schedule)
-    const { id, createdBy, comment } = schedule
+    const { id, name, comment } = schedule
     return [
-      `${styled('bold', id)}  next: ${when}`,
+      `${styled('bold', id)}${name ? `  ${name}` : ''}  next: ${when}`,
       `  ${matchers}`,
       `  ${rule} for ${duration}`,
-      authorLine(createdBy, comment),
+      authorLine(creatorText(schedule), comment),
     ]
   }
-  const header = ['ID', 'Matchers', 'Rule', 'Duration', 'Next', 'Created By', 'Comment']
+  const header = ['ID', 'Matchers', 'Rule', 'Duration', 'Next', 'Created By', 'Comment', ...(hasNames ? ['Name'] : [])]
   printList(schedules, { header, rowOf, blockOf, isPlain: true }, { flags, io })
   const problems = schedules.flatMap(({ id, problem }) => (problem ? `${id} cannot create silences: ${problem}` : []))
   for (const line of flags.output === 'json' ? [] : problems) io.stdout(`${io.screen?.wrap(line) ?? line}\n`)

@@ -28,13 +28,17 @@ const query = defineCommand({
 
 const add = defineCommand({
   name: 'add',
-  summary: 'Create a schedule and print its id.',
+  summary: 'Create a schedule, or update the one with the same --name, and print its id.',
   details: `  tocsin schedule add team=db --cron='0 22 * * SAT' --time-zone=Europe/Berlin --duration=4h --comment='Weekly backup'`,
   operandName: 'matchers',
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {
     ...scheduleFlags,
-    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Author of the silences. Defaults to your username.' }),
+    author: text({
+      short: 'a',
+      placeholder: 'AUTHOR',
+      help: 'Author of the silences. Defaults to your login, or else your username.',
+    }),
   },
   run: async ({ flags, operands, io, asksForJson }) => {
     const mode = matcherMode(flags)
@@ -43,8 +47,12 @@ const add = defineCommand({
     if (flags.comment === '') throw new CommandLineError('a comment is required: add --comment="the reason"')
     const schedule = withFlags({ matchers, createdBy: flags.author || userName(), comment: '', duration: '' }, flags)
     await using api = await connect({ flags, io })
+    if (flags.author === '') api.actAs(schedule.createdBy)
+    // If this fails, the schedule is new, or the next request says why.
+    const before = flags.name === '' ? undefined : await getSchedule(api, flags.name).catch(() => undefined)
     const saved = await api.post<WireSchedule>(root, schedule, { key: 'id' })
     io.stdout(asksForJson ? jsonLine(saved) : `${saved.id}\n`)
+    if (before !== undefined) printEffects(before, saved, { flags, io })
     if (saved.problem !== undefined)
       printRemark(io, `The schedule is saved, but cannot create silences: ${saved.problem}`)
     return 0
@@ -55,28 +63,15 @@ const update = defineCommand({
   name: 'update',
   summary: 'Change a schedule and replace its silences.',
   details: '  tocsin schedule update ID --duration=6h --except=2026-12-26',
-  operandName: 'id',
+  operandName: 'id or name',
   maxOperands: 1,
   flags: scheduleFlags,
   run: async ({ flags, operands: [id], io }) => {
     await using api = await connect({ flags, io })
     const before = await getSchedule(api, id)
-    // A replica of an earlier release refuses the two lists.
-    const { skipped, edited = [], ...schedule } = before
-    const saved = await api.post<WireSchedule>(root, withFlags(schedule, flags), { key: 'id' })
+    const saved = await api.post<WireSchedule>(root, withFlags(before, flags), { key: 'id' })
     printSchedules([saved], { flags, io })
-    const kept = [...(saved.edited ?? []), ...(saved.leftAlone ?? [])].map(({ startsAt }) => startsAt)
-    for (const { startsAt } of edited.filter((each) => !kept.includes(each.startsAt)))
-      printRemark(
-        io,
-        `The window at ${localTimes(flags)(startsAt)} has lost its edits, because its time or matchers changed.`,
-      )
-    const now = Date.parse(saved.updatedAt)
-    for (const { startsAt } of endedOccurrences(before, saved.next, now))
-      printRemark(io, `The window that was running since ${localTimes(flags)(startsAt)} has ended.`)
-    for (const { startsAt } of droppedSkips(before, saved, now))
-      printRemark(io, `The skip of ${localTimes(flags)(startsAt)} no longer applies, because no window begins then.`)
-    printLeftAlone(saved, io)
+    printEffects(before, saved, { flags, io })
     return 0
   },
 })
@@ -85,7 +80,7 @@ const preview = defineCommand({
   name: 'preview',
   summary: 'Print the next ten windows of a schedule or an unsaved rule.',
   details: `  tocsin schedule preview --rrule='FREQ=MONTHLY;BYDAY=2TU;BYHOUR=22' --duration=3h`,
-  operandName: 'id',
+  operandName: 'id or name',
   maxOperands: 1,
   flags: recurrenceFlags,
   run: async ({ flags, operands: [id], io }) => {
@@ -105,7 +100,7 @@ const skip = defineCommand({
   name: 'skip',
   summary: "Skip one of a schedule's windows.",
   details: '  tocsin schedule skip ID',
-  operandName: 'id',
+  operandName: 'id or name',
   maxOperands: 1,
   flags: {
     at: text({
@@ -128,7 +123,7 @@ const skip = defineCommand({
 const remove = defineCommand({
   name: 'delete',
   summary: 'Delete a schedule and expire its silences.',
-  operandName: 'id',
+  operandName: 'id or name',
   maxOperands: 1,
   flags: {},
   run: async ({ flags, operands: [id], io }) => {
@@ -145,6 +140,27 @@ export const scheduleCommands = defineGroup({
   summary: 'List, create, change and skip recurring silences.',
   commands: [query, add, update, preview, skip, remove],
 })
+
+/** Says what a save has taken away. */
+function printEffects(
+  before: WireSchedule,
+  saved: WireSchedule,
+  { flags, io }: Pick<Invocation, 'flags' | 'io'>,
+): void {
+  if (saved.updatedAt === before.updatedAt) return
+  const kept = [...(saved.edited ?? []), ...(saved.leftAlone ?? [])].map(({ startsAt }) => startsAt)
+  for (const { startsAt } of (before.edited ?? []).filter((each) => !kept.includes(each.startsAt)))
+    printRemark(
+      io,
+      `The window at ${localTimes(flags)(startsAt)} has lost its edits, because its time or matchers changed.`,
+    )
+  const now = Date.parse(saved.updatedAt)
+  for (const { startsAt } of endedOccurrences(before, saved.next, now))
+    printRemark(io, `The window that was running since ${localTimes(flags)(startsAt)} has ended.`)
+  for (const { startsAt } of droppedSkips(before, saved, now))
+    printRemark(io, `The skip of ${localTimes(flags)(startsAt)} no longer applies, because no window begins then.`)
+  printLeftAlone(saved, io)
+}
 
 function printLeftAlone({ leftAlone = [] }: WireSchedule, io: Invocation['io']): void {
   for (const { silenceID } of leftAlone)

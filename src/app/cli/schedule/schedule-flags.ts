@@ -21,6 +21,7 @@ export const recurrenceFlags = {
 
 /** The flags of `schedule add` and `schedule update`. */
 export const scheduleFlags = {
+  name: text({ placeholder: 'NAME', help: 'A unique name, which commands take in place of the id.' }),
   ...recurrenceFlags,
   comment: text({ short: 'c', placeholder: 'COMMENT', help: 'Comment, such as the reason for the silences.' }),
   annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation for each silence. Repeatable.' }),
@@ -43,6 +44,7 @@ export function withFlags(
   const annotations = readPairs(flags.annotation, { what: 'annotations', mode: matcherMode(flags) })
   return {
     ...schedule,
+    ...(flags.name !== '' && { name: flags.name }),
     ...((flags.cron || flags.rrule) && { cron: '', rrule: '' }),
     ...Object.fromEntries(recurrenceFields(flags)),
     exceptions: [...new Set([...(schedule.exceptions ?? []), ...flags.except])],

@@ -9,10 +9,11 @@ import { oneLine } from '../../../model/message/shorten.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
 import { alertReader, type CountedAlert } from '../alert-reader.ts'
-import { type HistorySummaryQuery, maxEntrySpan, type RecordedDetails } from '../history-entry.ts'
+import { type HistorySummaryQuery, maxEntrySpan, type RecordedDetails, type TimelineQuery } from '../history-entry.ts'
 import { namesLabels, receiverCondition } from '../search-history.ts'
 import type { WireAlertNames, WireTimeline, WireTimelineEvent, WireTimelineLine } from './schema.ts'
 import {
+  alertChanges,
   failureKinds,
   type TimelineEntry,
   type TimelineEvent,
@@ -28,6 +29,7 @@ const maxEvents = 50_000
 const maxLines = 500
 
 /** How many events of a line, and how many names of an event, are listed. The others are counted. */
+const maxListedEvents = 12
 const maxListed = 5
 
 const maxTextLength = 1000
@@ -41,7 +43,7 @@ interface Row extends Omit<TimelineEntry, 'alerts' | 'isFilteredOut' | 'details'
 /** Reads the database of a HistoryDatabase. */
 export function readTimeline(
   database: Database.Database,
-  query: HistorySummaryQuery,
+  query: TimelineQuery,
   clock: Pick<Clock, 'now'>,
 ): WireTimeline {
   const deadline = clock.now() + maxTime
@@ -56,7 +58,8 @@ export function readTimeline(
     }
     const alerts = row.alerts?.split(',').map(alertOf) ?? []
     const counted = alerts.filter(({ isCounted }) => isCounted)
-    const details: RecordedDetails = row.details === null ? {} : JSON.parse(row.details)
+    const kill = row.kind === 'server started' && query.kills?.find((each) => each.to === row.at)
+    const details: RecordedDetails = kill ? { startsAt: isoTime(kill.from) } : JSON.parse(row.details ?? '{}')
     events.add({ ...row, details, alerts: counted, isFilteredOut: alerts.length > 0 && counted.length === 0 })
   }
   const isLate = (): boolean => clock.now() > deadline + second
@@ -108,8 +111,7 @@ function wireLine(line: Line, matchers: readonly Matcher[]): WireTimelineLine {
   const [{ at, kind, receiver, first }] = line
   const until = line.reduce((latest, event) => Math.max(latest, event.until), at)
   const name = first[0]?.name
-  const isOfOneName =
-    /^alert (firing|resolved|expired)$/.test(kind) && line.every(({ first }) => first[0]?.name === name)
+  const isOfOneName = alertChanges.includes(kind) && line.every(({ first }) => first[0]?.name === name)
   const filter = [
     ...(line.some(({ alerts }) => alerts.size > 0) || kind === 'attempt failed' ? matchers : []),
     ...(isOfOneName && name ? [new Matcher('=', 'alertname', name)] : []),
@@ -121,7 +123,7 @@ function wireLine(line: Line, matchers: readonly Matcher[]): WireTimelineLine {
     ...(receiver && line.every((event) => event.receiver === receiver) ? [['receiver', receiver]] : []),
     ...filter.map((matcher) => ['filter', String(matcher)]),
   ])
-  const parts = { at: isoTime(at), events: line.slice(0, maxListed).map(wireEvent), eventCount: line.length }
+  const parts = { at: isoTime(at), events: line.slice(0, maxListedEvents).map(wireEvent), eventCount: line.length }
   return {
     ...parts,
     until: isoTime(until),

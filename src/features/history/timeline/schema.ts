@@ -42,7 +42,7 @@ const WireTimelineLine = w.component('TimelineLine', 'One event, or in a long ti
   at: w.time,
   until: w.time,
   text: w.text,
-  events: w.about(w.list(WireTimelineEvent), 'The first five.'),
+  events: w.about(w.list(WireTimelineEvent), 'The first twelve.'),
   eventCount: w.number,
   search: w.about(
     w.text,

@@ -41,13 +41,12 @@ const singleKinds: readonly HistoryKind[] = [
   'history incomplete',
 ]
 
+export const alertChanges: readonly HistoryKind[] = ['alert firing', 'alert resolved', 'alert expired']
 export const failureKinds: readonly HistoryKind[] = ['attempt failed', 'notification failed']
 
 /** The kinds of the entries that `TimelineEvents.add` takes. */
 export const timelineKinds: readonly HistoryKind[] = [
-  'alert firing',
-  'alert resolved',
-  'alert expired',
+  ...alertChanges,
   'alert acknowledged',
   'acknowledgement ended',
   'escalation requested',

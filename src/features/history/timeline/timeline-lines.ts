@@ -1,13 +1,15 @@
 // Puts the events of a timeline into lines. Each has its own line, unless the timeline would get too long to read.
 
 import { type Duration, type Instant, minute, second } from '../../../model/time/instant.ts'
-import type { TimelineEvent } from './timeline-events.ts'
+import { alertChanges, type TimelineEvent } from './timeline-events.ts'
 
 /** About one screen. */
 const wantedLines = 25
 
 /** Similar events that begin within such a time share a line. The shortest that is sufficient applies. */
 const windows: readonly Duration[] = [15 * second, minute, 5 * minute]
+
+const automaticKinds: readonly string[] = [...alertChanges, 'notification sent', 'attempt failed']
 
 export type Line = [TimelineEvent, ...TimelineEvent[]]
 
@@ -17,11 +19,14 @@ export function linesOf(events: readonly TimelineEvent[]): readonly Line[] {
   const placeOf = ({ at, kind }: TimelineEvent): Instant => (kind.startsWith('override') ? at - 10 : at)
   const sorted = events.toSorted((one, other) => placeOf(one) - placeOf(other))
   let lines = sorted.map((event): Line => [event])
-  for (const window of windows) if (lines.length > wantedLines) lines = join(sorted, window)
-  return lines
+  for (const window of windows) if (lines.length > wantedLines) lines = join(sorted, window, true)
+  if (lines.length <= wantedLines) return lines
+  const shortest = join(sorted, Math.max(...windows), false)
+  return shortest.length <= wantedLines ? shortest : lines
 }
 
-function join(events: readonly TimelineEvent[], window: Duration): Line[] {
+/** @param keepsOrder whether no event moves before something that a person has done, or before a handover */
+function join(events: readonly TimelineEvent[], window: Duration, keepsOrder: boolean): Line[] {
   const lines: Line[] = []
   const latest = new Map<string, Line>()
   let lastStart: Instant = Number.NEGATIVE_INFINITY
@@ -39,6 +44,7 @@ function join(events: readonly TimelineEvent[], window: Duration): Line[] {
     }
     const own: Line = [event]
     lines.push(own)
+    if (keepsOrder && !automaticKinds.includes(kind)) latest.clear()
     if (!isFirstAlert) latest.set(key, own)
   }
   return lines

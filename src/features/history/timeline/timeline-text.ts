@@ -25,6 +25,7 @@ type ShowTime = (time: string) => string
 export function lineText(
   { at, until, events, eventCount }: Omit<WireTimelineLine, 'text' | 'search'>,
   format?: TimeFormat,
+  separator = ' · ',
 ): string {
   const show: ShowTime = (time) => (format ? timeOn(at, time, format) : time)
   const texts = events.map((event) => {
@@ -32,7 +33,7 @@ export function lineText(
     return show(event.at) === show(at) ? text : t`At ${show(event.at)}, ${text}`
   })
   const others = eventCount - events.length
-  return [...texts, ...(others > 0 ? [t`${others} more like these, until ${show(until)}.`] : [])].join(' · ')
+  return [...texts, ...(others > 0 ? [t`${others} more like these, until ${show(until)}.`] : [])].join(separator)
 }
 
 /** Returns the sentences that follow the last line. */
@@ -90,7 +91,9 @@ function eventText(event: WireTimelineEvent, show: ShowTime): string {
     case 'escalation requested':
       return t`${someone} escalated ${alerts} to ${receiver}${note}`
     case 'server started':
-      return t`Tocsin started.`
+      return event.startsAt === undefined
+        ? t`Tocsin started.`
+        : t`Tocsin started after a crash or a kill, and has no entries since ${show(event.startsAt)}.`
     case 'server stopped':
       return t`Tocsin was shut down.`
     default:

@@ -103,7 +103,9 @@ export class Tally implements ActivityListener {
     strip.mark('firings', firing)
     const answer = { acknowledgedAt, silencedAt: silences[0]?.from }
     const hiddenBy = this.#hiddenFromStart(firing, silences)
-    this.#checkForgotten(firing, hiddenBy)
+    // The silence under which it began may have been replaced by a longer one.
+    const hiding = silences.filter((each) => each.to > this.#options.now).sort((one, other) => other.to - one.to)
+    this.#checkForgotten(firing, hiddenBy && (hiding[0] ?? hiddenBy))
     for (const row of [this.total, ...this.#rowsOf(labels)]) {
       row.addFiring({ from, to })
       row.addAnswer(answer, hiddenBy !== undefined)

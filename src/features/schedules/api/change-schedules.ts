@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { recordCost } from '../../../alerting/capacity/costs.ts'
+import { attributed, type SilenceInput } from '../../../alerting/silences/silence-rules.ts'
 import type { Caller } from '../../../api/identity/caller.ts'
 import { type ApiResponse, errorResponse, jsonResponse, type Parsed } from '../../../api/response/api-response.ts'
 import { statusOfFailedWrite } from '../../../api/response/record-responses.ts'
@@ -9,6 +10,7 @@ import { attributeTo } from '../../../api/v2/silences/silence-admission.ts'
 import { refusalResponse } from '../../../api/v2/silences/silence-handlers.ts'
 import { Location } from '../../../formats/go/time/location.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
+import { silenceAnnotations } from '../../../model/silence-annotations.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
 import { parseZonedTime } from '../../../model/time/zoned-time.ts'
@@ -48,35 +50,48 @@ export interface ChangeContext {
   readonly rights: Caller | undefined
   /** The result of `readVersionHeader`. Without it, a request overwrites any version. */
   readonly basedOn?: Instant | undefined
+  /** The result of `readAuthorHeader`. */
+  readonly ownName?: string | undefined
 }
 
-/** POST /schedules: creates a schedule, or replaces the one with the given id. */
+/** POST /schedules: creates a schedule, or replaces the one with the given id or name. */
 export async function postSchedule(context: ChangeContext, body: WirePostableSchedule): Promise<ApiResponse> {
   const { deps, rights, basedOn } = context
   const { store } = deps.schedules
   if (Number.isNaN(basedOn)) return badVersion
-  const posted = parseSchedule(body, deps.clock.now())
+  const findId = (): string => (body.id ? store.idOf(body.id) : (body.name && store.findByName(body.name)?.id) || '')
+  const id = findId()
+  const posted = parseSchedule(body, deps.clock.now(), store.getEvenIfDeleted(id))
   if (!posted.ok) return posted.response
-  const { id = '' } = body
   await expandedSchedule(deps, id)
   const found = id === '' ? undefined : await findChangeable(context, id)
-  if (found?.ok === false) return found.response
+  if (found?.ok === false)
+    return body.id || found.response.status !== 403
+      ? found.response
+      : errorResponse(403, `a schedule outside your bounds has the name ${body.name}: choose another name`)
   const previous = found?.value
-  const draft = await validateDraft(context, posted.value)
+  const draft = await validateDraft(context, posted.value, previous)
   if (!draft.ok) return draft.response
-  if (previous !== undefined && isNewer(previous, basedOn))
-    return hasContent(previous, draft.value) ? getSchedule(deps, id) : outdated
+  const isUnchanged = previous !== undefined && hasSilencesOf(previous, draft.value)
+  if (previous !== undefined && isNewer(previous, basedOn)) return isUnchanged ? getSchedule(deps, id) : outdated
+  const next = { ...draft.value, savedBy: rights?.identity }
+  // The checks take time, and are made for the version of their beginning.
+  const findConflict = (): Promise<ApiResponse> | ApiResponse | undefined => {
+    if (findId() !== id || store.getEvenIfDeleted(id) !== previous)
+      return basedOn === undefined && body.id && !isUnchanged
+        ? jsonResponse('someone else has just changed the schedule: try again', 409)
+        : postSchedule(context, body)
+    const namesake = next.name && store.findByName(next.name)
+    return namesake && namesake.id !== id ? errorResponse(409, `another schedule has the name ${next.name}`) : undefined
+  }
+  if (isUnchanged) return renew(context, { ...previous, ...next }, findConflict)
   const expansion = await expandRequested(deps, draft.value.recurrence)
   if (!expansion.ok) return expansion.response
-  const next = { ...draft.value, savedBy: rights?.identity }
   const admitted = await admitSchedule(store.nextVersion(next, previous), { ...context, expansion: expansion.value })
   if ('code' in admitted) return refusalResponse(admitted)
   const carried = previous && (await planSave(context, { previous, next, expansion: expansion.value }))
-  // The checks above take time, and were made for the version of their beginning.
-  if (store.getEvenIfDeleted(id) !== previous)
-    return basedOn === undefined
-      ? jsonResponse('someone else has just changed the schedule: try again', 409)
-      : postSchedule(context, body)
+  const conflict = findConflict()
+  if (conflict !== undefined) return conflict
   if (store.get(id) === undefined && store.list().length >= maxSchedules)
     return errorResponse(400, `there are ${maxSchedules} schedules already: delete some`)
   // A deleted schedule is kept for Undo, so their number limits no memory.
@@ -120,7 +135,8 @@ export async function deleteSchedule(context: ChangeContext, id: string): Promis
 export async function postSkip(context: ChangeContext, body: WireSkip): Promise<ApiResponse> {
   const { deps, rights } = context
   const { store } = deps.schedules
-  const { scheduleID, startsAt, isSkipped = true } = body
+  const { startsAt, isSkipped = true } = body
+  const scheduleID = store.idOf(body.scheduleID)
   await expandedSchedule(deps, scheduleID)
   const found = await findChangeable(context, scheduleID)
   if (!found.ok) return found.response
@@ -159,12 +175,33 @@ function isNewer({ updatedAt }: Schedule, basedOn: Instant | undefined): boolean
   return basedOn !== undefined && updatedAt > basedOn
 }
 
-/** Whether a schedule is what a request asks for, as after a first attempt whose response was lost. */
-function hasContent(schedule: Schedule, draft: ScheduleDraft): boolean {
-  const fields = ['matchers', 'recurrence', 'createdBy', 'comment', 'annotations'] as const
-  // The copies have the same prototypes, wherever the values come from.
-  const copy = (content: ScheduleDraft): unknown => JSON.parse(JSON.stringify(fields.map((name) => content[name])))
+/**
+ * Whether saving a draft would leave the silences of a schedule as they are. Who saves it is no part of that, so a
+ * colleague can renew the authorization of someone who has left.
+ */
+function hasSilencesOf(schedule: Schedule, draft: ScheduleDraft): boolean {
+  const copy = ({ matchers, recurrence, comment, annotations }: ScheduleDraft): unknown => {
+    const { [silenceAnnotations.author]: _, ...others } = annotations
+    // The copies have the same prototypes, wherever the values come from.
+    return JSON.parse(JSON.stringify([matchers, recurrence, comment, others]))
+  }
   return !schedule.isDeleted && isDeepStrictEqual(copy(schedule), copy(draft))
+}
+
+/** Saves who is responsible for a schedule, and its name. Its silences stay, also if its last window has passed. */
+async function renew(
+  context: ChangeContext,
+  schedule: Schedule,
+  findConflict: () => Promise<ApiResponse> | ApiResponse | undefined,
+): Promise<ApiResponse> {
+  const { deps } = context
+  const { store, runner } = deps.schedules
+  const previous = store.get(schedule.id)
+  const admitted = await admitSchedule(schedule, { ...context, expansion: previous && runner.expansionOf(previous) })
+  if ('code' in admitted) return refusalResponse(admitted)
+  const conflict = findConflict()
+  if (conflict !== undefined) return conflict
+  return (await apply(deps, schedule.id, [store.renew(schedule)])) ?? getSchedule(deps, schedule.id)
 }
 
 function writeSkips(
@@ -177,12 +214,19 @@ function writeSkips(
 }
 
 /** Treats the fields that a schedule shares with its silences like those of a posted silence. */
-async function validateDraft({ deps, rights }: ChangeContext, draft: ScheduleDraft): Promise<Parsed<ScheduleDraft>> {
+async function validateDraft(
+  { deps, rights, ownName }: ChangeContext,
+  draft: ScheduleDraft,
+  previous: Schedule | undefined,
+): Promise<Parsed<ScheduleDraft>> {
   const endsAt = timestampOf(deps.clock.now() + draft.recurrence.duration)
   const posted = { ...draft, endsAt, annotations: LabelSet.fromRecord(draft.annotations) }
-  const silence = await deps.silences.validate(rights === undefined ? posted : attributeTo(rights, posted))
-  if ('refused' in silence) return { ok: false, response: errorResponse(400, silence.refused) }
-  return { ok: true, value: { ...draft, createdBy: silence.createdBy, annotations: silence.annotations.toJSON() } }
+  const input: SilenceInput = rights === undefined ? posted : attributeTo(rights, posted, ownName)
+  const valid = await deps.silences.validate(input)
+  if ('refused' in valid) return { ok: false, response: errorResponse(400, valid.refused) }
+  const before = previous && { ...previous, annotations: LabelSet.fromRecord(previous.annotations) }
+  const { createdBy, annotations } = attributed(valid, input, before)
+  return { ok: true, value: { ...draft, createdBy, annotations: annotations.toJSON() } }
 }
 
 /** Resolves with a response only if the write has failed. */

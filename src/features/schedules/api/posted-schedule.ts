@@ -7,12 +7,12 @@ import { jsonBody } from '../../../api/tocsin/read-request.ts'
 import type { BodyFormat } from '../../../api/tocsin/tocsin-route.ts'
 import { findExceededLimit } from '../../../api/v2/silences/silence-limits.ts'
 import type { Location } from '../../../formats/go/time/location.ts'
-import { type Duration, day, type Instant, minute } from '../../../model/time/instant.ts'
+import { type Duration, day, hour, type Instant, minute } from '../../../model/time/instant.ts'
 import { readTypedDuration } from '../../../model/time/typed-duration.ts'
 import { findZone } from '../../../model/time/typed-time.ts'
 import { formatZonedTime, inIsoForm } from '../../../model/time/zoned-time.ts'
 import type { Recurrence } from '../recurrence/recurrence.ts'
-import type { ScheduleDraft } from '../schedule.ts'
+import type { Schedule, ScheduleDraft } from '../schedule.ts'
 import type { WirePostableSchedule, WireRecurrence } from '../schema.ts'
 
 /** Like `jsonBody`, but a field that is null counts as absent. */
@@ -28,16 +28,23 @@ export const scheduleBody: BodyFormat = {
   },
 }
 
-export function parseSchedule(body: WirePostableSchedule, now: Instant): Parsed<ScheduleDraft> {
+/** @param previous the version that is replaced, if any */
+export function parseSchedule(body: WirePostableSchedule, now: Instant, previous?: Schedule): Parsed<ScheduleDraft> {
+  const name = body.name || previous?.name
+  if (name !== undefined && (!/^\w[\w.-]{0,99}$/.test(name) || /^[\da-f]{8}-[\da-f-]{27}$/i.test(name)))
+    return invalid('name must have 1 to 100 letters, digits, dots, dashes or underscores, and must not look like an id')
   const exceeded = findExceededLimit(body)
   if (exceeded !== undefined) return invalid(exceeded)
-  const recurrence = parseRecurrence(body, now)
+  // A rule starts today by default. If the same request is made again tomorrow, that must not move it.
+  const { rrule, start = '' } = previous?.recurrence ?? {}
+  const keepsStart = !body.start && !!rrule && rrule === body.rrule?.trim() && /^[\d-]{10}$/.test(start)
+  const recurrence = parseRecurrence(keepsStart && Date.parse(start) < now + 14 * hour ? { ...body, start } : body, now)
   if (!recurrence.ok) return recurrence
   const { createdBy, comment, annotations = {} } = body
   const matchers = body.matchers.map(({ name, value, isRegex = false, isEqual = true }): MatcherInput => {
     return { type: isRegex ? (isEqual ? '=~' : '!~') : isEqual ? '=' : '!=', name, value }
   })
-  return { ok: true, value: { matchers, recurrence: recurrence.value, createdBy, comment, annotations } }
+  return { ok: true, value: { name, matchers, recurrence: recurrence.value, createdBy, comment, annotations } }
 }
 
 export function parseRecurrence(

@@ -199,7 +199,7 @@ export function wirePeriod(start: Instant, duration: Duration): WirePeriod {
 }
 
 function wireSchedule(view: ScheduleView, schedule: Schedule): WireSchedule {
-  const { id, matchers, recurrence, createdBy, comment, annotations, updatedAt } = schedule
+  const { id, name, matchers, recurrence, createdBy, comment, annotations, updatedAt } = schedule
   const { linked, schedules, clock } = view
   const problem =
     !schedule.isDeleted && isWaiting(view, schedule)
@@ -221,6 +221,7 @@ function wireSchedule(view: ScheduleView, schedule: Schedule): WireSchedule {
   const asPlanned = starts.filter((start) => !moved.has(start)).slice(0, previewLength)
   return {
     id,
+    ...(name !== undefined && { name }),
     matchers: matchers.map(({ type, ...rest }) => ({ ...rest, isRegex: type.endsWith('~'), isEqual: type[0] === '=' })),
     ...recurrence,
     duration: formatDuration(recurrence.duration),

@@ -3,6 +3,7 @@
 import { invalidRequest, refusal } from '../../../api/api-route.ts'
 import { defineRoute, type TocsinRoute, timeParameter } from '../../../api/tocsin/tocsin-route.ts'
 import * as w from '../../../api/wire.ts'
+import { authorHeader, readAuthorHeader } from '../../../model/author-header.ts'
 import { outdatedStatus, readVersionHeader, versionHeader } from '../../../model/version-header.ts'
 import {
   recurrenceFields,
@@ -51,17 +52,26 @@ export function scheduleRoutes(deps: ScheduleDeps): readonly TocsinRoute[] {
       path: '/schedules',
       permission: 'silence',
       summary: 'Create a schedule, or replace one and its silences',
+      takesVersion: true,
       body: WirePostableSchedule,
       bodyFormat: scheduleBody,
       responses: {
         200: { description: 'The schedule is on disk', schema: WireSchedule },
-        409: refusal('Another request has changed the schedule at the same time'),
+        409: refusal('Another request has changed the schedule at the same time, or another schedule has the name'),
         ...outdated,
         ...refused,
         ...failures,
       },
       handle: ({ body, caller, headers }) =>
-        postSchedule({ deps, rights: caller, basedOn: readVersionHeader(headers[versionHeader]) }, body),
+        postSchedule(
+          {
+            deps,
+            rights: caller,
+            basedOn: readVersionHeader(headers[versionHeader]),
+            ownName: readAuthorHeader(headers[authorHeader]),
+          },
+          body,
+        ),
     }),
     defineRoute({
       method: 'GET',
@@ -97,15 +107,16 @@ export function scheduleRoutes(deps: ScheduleDeps): readonly TocsinRoute[] {
       method: 'GET',
       path: '/schedule/:id',
       permission: 'read',
-      summary: 'Get a schedule',
+      summary: 'Get a schedule by its id or name',
       responses: { 200: { description: 'The schedule', schema: WireSchedule }, ...unknown },
-      handle: ({ params: { id = '' } }) => getSchedule(deps, id),
+      handle: ({ params: { id = '' } }) => getSchedule(deps, deps.schedules.store.idOf(id)),
     }),
     defineRoute({
       method: 'DELETE',
       path: '/schedule/:id',
       permission: 'silence',
       summary: 'Delete a schedule, and expire its silences',
+      takesVersion: true,
       responses: {
         200: {
           description: 'The deletion is on disk. Its `updatedAt` is the version that restores it',
@@ -116,7 +127,10 @@ export function scheduleRoutes(deps: ScheduleDeps): readonly TocsinRoute[] {
         ...failures,
       },
       handle: ({ params: { id = '' }, caller, headers }) =>
-        deleteSchedule({ deps, rights: caller, basedOn: readVersionHeader(headers[versionHeader]) }, id),
+        deleteSchedule(
+          { deps, rights: caller, basedOn: readVersionHeader(headers[versionHeader]) },
+          deps.schedules.store.idOf(id),
+        ),
     }),
   ]
 }

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import type { WireSchedule } from '../../../features/schedules/schema.ts'
+import { creatorText } from '../../../model/silence-names.ts'
 import { isOutdated } from '../../api/client.ts'
 import { failureText } from '../../api/failure-text.ts'
 import { useScheduleChange, useSchedules } from '../../api/schedule-queries.ts'
@@ -44,12 +45,13 @@ export function ScheduleList() {
 }
 
 function ScheduleLine({ schedule }: { readonly schedule: WireSchedule }) {
-  const { id, comment, createdBy, matchers, problem } = schedule
+  const { id, name, comment, matchers, problem } = schedule
   const maySilence = useMaySilence()
   return (
     <article className={`${cardRow} ${classes.schedule}`}>
       <div>
-        <strong>{comment}</strong> <span className="quiet">{createdBy}</span>
+        <strong>{comment}</strong>{' '}
+        <span className="quiet">{[name, creatorText(schedule)].filter(Boolean).join(' · ')}</span>
         <div>{lineText(matchers.map(fromWireMatcher))}</div>
         <FieldError text={problem && t`Cannot create silences: ${problem}`} />
       </div>

@@ -88,7 +88,7 @@ function Lines({ timeline }: { readonly timeline: WireTimeline }) {
                   <time className="figures" dateTime={line.at}>
                     {format.time(Date.parse(line.at))}
                   </time>
-                  <span data-kind={line.events[0]?.kind}>{lineText(line, format)}</span>
+                  <span data-kind={line.events[0]?.kind}>{lineText(line, format, '\n')}</span>
                 </Link>
               </li>
             ))}

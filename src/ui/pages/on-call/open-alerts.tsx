@@ -24,17 +24,21 @@ export function OpenAlerts({ rota }: { readonly rota: string }) {
   const failure = error && t`What is open could not be loaded: ${error.message}`
   const handover = data?.find((each) => each.rota === rota)
   if (handover === undefined && failure === null) return null
+  // A second line has the alerts of the first.
+  const textOf = (each?: WireHandover): string => JSON.stringify([each?.names, each?.silences])
+  const isRepeated = data?.find((each) => textOf(each) === textOf(handover)) !== handover
   return (
     <section className={`${cardRow} ${classes.open}`} aria-label={t`Open in ${rota}`}>
-      {failure ? <FieldError text={failure} /> : handover && <Handover {...handover} />}
+      {failure ? <FieldError text={failure} /> : handover && <Handover {...handover} isRepeated={isRepeated} />}
     </section>
   )
 }
 
-function Handover({ alertCount, suppressedCount, names, nameCount, silences, silenceCount }: WireHandover) {
+function Handover(props: WireHandover & { readonly isRepeated: boolean }) {
+  const { alertCount, suppressedCount, names, nameCount, silences, silenceCount, isRepeated } = props
   const firing = plural(alertCount, { one: '# alert firing', other: '# alerts firing' })
   return (
-    <details open>
+    <details open={!isRepeated}>
       <summary>{suppressedCount === 0 ? firing : t`${firing}, and ${suppressedCount} silenced or inhibited`}</summary>
       <ul>
         {names.map((name) => (
@@ -79,11 +83,18 @@ function Name(name: WireHandover['names'][number]) {
           since <ShortTime at={since} />
         </Trans>
       </span>
-      {acknowledgements.map(({ createdBy, comment, createdAt, count: own }) => (
+      {acknowledgements.map(({ createdBy, comment, createdAt, endsAt, count: own }) => (
         <p key={`${createdBy}\n${comment}`}>
           <strong>{createdBy}</strong>{' '}
           <span className="quiet">
-            {own < count ? t`acknowledged ${own} of ${count}` : t`acknowledged`} (<ShortTime at={createdAt} />)
+            {own < count ? t`acknowledged ${own} of ${count}` : t`acknowledged`} (<ShortTime at={createdAt} />
+            {endsAt && (
+              <>
+                {' '}
+                – <ShortTime at={endsAt} />
+              </>
+            )}
+            )
           </span>
           {comment && `: ${comment}`}
         </p>

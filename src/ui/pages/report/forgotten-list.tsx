@@ -22,7 +22,7 @@ export function ForgottenList({ report }: { readonly report: WireReport }) {
           </HistoryLink>{' '}
           {cause === 'silenced' ? (
             <Trans>
-              Never sent. It began <ShortTime at={since} /> under a silence by {createdBy}.
+              Never sent. It began <ShortTime at={since} />, and is silenced by {createdBy}.
             </Trans>
           ) : (
             <Trans>

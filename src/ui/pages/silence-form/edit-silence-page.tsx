@@ -7,8 +7,7 @@ import { Link, useParams } from '@tanstack/react-router'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { WirePostableSilence, WireSilence } from '../../../api/v2/schema.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
-import { fetchLatestSilence } from '../../api/latest-silence.ts'
-import { isNotFound, silencePath } from '../../api/queries.ts'
+import { fetchLatestSilence, isNotFound, silencePath } from '../../api/queries.ts'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { useServices } from '../../services.tsx'
 import { ScheduleLink } from '../../silences/schedule-link.tsx'
@@ -131,10 +130,10 @@ function EditSilence({ opened, planned }: EditSilenceProps) {
   const scheduleId = scheduleIdOf(base)
   const baseOf = (silence: WirePostableSilence): WireSilence | undefined => {
     if (!isRecreated) return base
-    // Recreating a cancelled occurrence gives it back to its schedule. Anything else is a new silence.
+    if (isDeleted || !hasSameMatchers(base, silence)) return undefined
+    // Recreating a cancelled occurrence gives it back to its schedule, unless its time has passed.
     const isDue = planned === undefined ? opened.status.state !== 'expired' : planned.end > clock.now()
-    const isRestored = !isDeleted && wasEndedEarly(base) && isDue && hasSameMatchers(base, silence)
-    return scheduleId !== undefined && isRestored ? base : undefined
+    return scheduleId === undefined || !wasEndedEarly(base) || isDue ? base : undefined
   }
   return (
     <>

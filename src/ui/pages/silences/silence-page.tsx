@@ -5,6 +5,7 @@ import { Trans } from '@lingui/react/macro'
 import { Link, useParams } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { formatMatchers } from '../../../model/matchers/matcher.ts'
+import { creatorText } from '../../../model/silence-names.ts'
 import { useAllGroups } from '../../api/queries.ts'
 import { AlertSummaryList } from '../../components/alert-summary-list/alert-summary-list.tsx'
 import { Button, buttonClass } from '../../components/button/button.tsx'
@@ -39,7 +40,7 @@ export function SilencePage() {
     return (
       <>
         <SilenceNotFound />
-        <SuccessorLink id={silenceId} />
+        <SuccessorLink key={silenceId} id={silenceId} />
       </>
     )
   return <SilenceView item={item} />
@@ -52,7 +53,8 @@ const maxTitleLength = 80
 const otherStates = { inhibited: ['true'], muted: ['true'] }
 
 function SilenceView({ item }: { readonly item: SilenceItem }) {
-  const { id, createdBy, endsAt } = item.silence
+  const { id, endsAt } = item.silence
+  const createdBy = creatorText(item.silence)
   const state = stateAt(item, useStateTime(useMemo(() => [item], [item])))
   const all = useAllGroups().data?.alerts
   const alerts = useMemo(() => alertsOf(item, state, all ?? []), [item, state, all])
@@ -89,7 +91,7 @@ function SilenceView({ item }: { readonly item: SilenceItem }) {
         </p>
         <div className={classes.actions}>{maySilence && <Actions item={item} state={state} />}</div>
       </div>
-      {state === 'expired' && <SuccessorLink id={id} />}
+      <SuccessorLink key={id} id={id} />
       <MatchersCard item={item} />
       {comment !== '' && !isTitle && (
         <TitledCard title={t`Comment`}>

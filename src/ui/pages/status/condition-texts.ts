@@ -23,6 +23,10 @@ export function conditionTexts(): Readonly<Record<ConditionName, ConditionText |
       title: t`The memory for alerts is nearly full`,
       advice: t`New alerts may soon be refused. Fix the alerting rule that sends the most, or give Tocsin more memory.`,
     },
+    TocsinViewsRefused: {
+      title: t`The views file is invalid`,
+      advice: t`The last valid views are still in use, but a start would have none. Fix the file. No reload is needed.`,
+    },
     TocsinWebConfigurationRefused: {
       title: t`The web configuration is invalid`,
       advice: t`The last valid one is still in effect, but the next start would fail. Fix the file. No reload is needed.`,

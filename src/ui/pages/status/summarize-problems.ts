@@ -73,6 +73,7 @@ export function summarizeProblems({
     { count: deadLetters, text: plural(deadLetters, { one: '# dead letter', other: '# dead letters' }) },
     { count: config.refused === undefined ? 0 : 1, text: t`configuration rejected` },
     { count: has('TocsinWebConfigurationRefused'), text: t`web configuration invalid` },
+    { count: has('TocsinViewsRefused'), text: t`views file invalid` },
     { count: has('TocsinCannotWrite', 'TocsinDiskStalled'), text: t`storage not writable` },
     {
       count: has('TocsinClusterDegraded', 'TocsinEngineDown', 'TocsinConfigurationsDiffer'),

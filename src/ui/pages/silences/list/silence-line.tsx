@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { memo, useMemo } from 'react'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
+import { creatorText } from '../../../../model/silence-names.ts'
 import type { LineLabel } from '../../../alerts/alert-comparison.ts'
 import { LabelTags, LineLabels } from '../../../alerts/line-labels.tsx'
 import { AlertSummaryList } from '../../../components/alert-summary-list/alert-summary-list.tsx'
@@ -72,7 +73,7 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
               <span title={silence.comment}>
                 <SilenceComment text={silence.comment} />
               </span>
-              <small className="quiet">{silence.createdBy}</small>
+              <small className="quiet">{creatorText(silence)}</small>
             </>
           }
           state={

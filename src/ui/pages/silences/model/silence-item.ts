@@ -3,6 +3,7 @@
 
 import type { WireAlert, WireSilence } from '../../../../api/v2/schema.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
+import { namesOn } from '../../../../model/silence-names.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
 import { cached } from '../../../cached.ts'
 import { type Labels, matchesAll } from '../../../filter/labels.ts'
@@ -103,7 +104,7 @@ export function findSilences(all: readonly SilenceItem[], query: SilenceQuery): 
   const listOf = (item: SilenceItem): ListedState => (stateAt(item, query.now) === 'expired' ? 'expired' : 'active')
   const byState = (some: readonly SilenceItem[]) =>
     Object.groupBy(
-      some.filter(({ silence }) => query.creator === '' || silence.createdBy === query.creator),
+      some.filter(({ silence }) => query.creator === '' || namesOn(silence).includes(query.creator)),
       listOf,
     )
   const found = query.hasPartial ? [...meant, ...partial] : meant
@@ -148,7 +149,7 @@ export interface CreatorCount {
 /** Returns the creators of silences with the number of their silences. The creator with the most silences is first. */
 function countByCreator(all: readonly SilenceItem[]): readonly CreatorCount[] {
   const counts = new Map<string, number>()
-  for (const { silence } of all) counts.set(silence.createdBy, (counts.get(silence.createdBy) ?? 0) + 1)
+  for (const name of all.flatMap(({ silence }) => namesOn(silence))) counts.set(name, (counts.get(name) ?? 0) + 1)
   return [...counts]
     .map(([name, count]) => ({ name, count }))
     .sort((a, b) => b.count - a.count || (a.name < b.name ? -1 : 1))

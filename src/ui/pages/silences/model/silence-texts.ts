@@ -4,6 +4,7 @@
 import type { WireSilence } from '../../../../api/v2/schema.ts'
 import { readHostList } from '../../../../model/matchers/host-list.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
+import { namesOn } from '../../../../model/silence-names.ts'
 import { ownAnnotations, scheduleIdOf } from '../../../silences/wire-silence.ts'
 
 /** All texts but the names in `values` are in lower case. */
@@ -27,6 +28,7 @@ export function silenceTexts(silence: WireSilence, matchers: readonly Matcher[])
     values.push([name, value.toLowerCase()])
     lines.push(value)
   }
+  for (const author of namesOn(silence).slice(1)) add('author', author)
   let negatives = ''
   for (const matcher of matchers) {
     const { name, type, value } = matcher

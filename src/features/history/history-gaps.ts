@@ -1,13 +1,12 @@
 // Finds the times of which the history knows nothing. Outside of them, what has no entry did not happen.
 
 import type { Instant } from '../../model/time/instant.ts'
-import { coverageKinds, type StoredEntry } from '../history/history-entry.ts'
-import { historyKinds } from '../history/schema.ts'
-import type { HistoryReader } from '../history/searchable-history.ts'
-import type { WireGap } from './schema.ts'
+import { coverageKinds, type StoredEntry } from './history-entry.ts'
+import { historyKinds } from './schema.ts'
+import type { HistoryReader } from './searchable-history.ts'
 
 export interface Gap {
-  readonly cause: WireGap['cause']
+  readonly cause: 'dropped' | 'stopped' | 'killed'
   /** Undefined for a kill whose time was not looked for. */
   readonly from: Instant | undefined
   readonly to: Instant

@@ -5,7 +5,8 @@ import { runCommand } from '../../../test/support/run-command.ts'
 import { recordingServer } from '../../../test/support/servers/recording-server.ts'
 
 const id = '00000000-0000-4000-8000-000000000000'
-const silence = { id, matchers: [], startsAt: '2027-02-01T00:00:00Z', endsAt: '2027-03-01T00:00:00Z' }
+const status = { state: 'pending' }
+const silence = { id, status, matchers: [], startsAt: '2027-02-01T00:00:00Z', endsAt: '2027-03-01T00:00:00Z' }
 
 test.each([
   ['22:00:05', 'silence add A -c x --start=22:00', '"startsAt":"2027-01-15T22:00'],

@@ -35,6 +35,13 @@ export class TimeoutError extends ApiError {
   }
 }
 
+/** The error for a response that lacks something, as that of a replica which has not been upgraded yet. */
+export class OlderServerError extends ApiError {
+  constructor() {
+    super('refused', 501, t`The server is older than this page. Reload the page, and check the result.`)
+  }
+}
+
 const maxWaitForHeaders: Duration = 20 * second
 
 /** The report of a failed change waits at most this long to learn whether the login has expired. */

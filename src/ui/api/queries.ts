@@ -19,7 +19,7 @@ import { formatMatchers, Matcher } from '../../model/matchers/matcher.ts'
 import { type Duration, type Instant, minute, second } from '../../model/time/instant.ts'
 import { type Services, useServices } from '../services.tsx'
 import type { ApiClient } from './client.ts'
-import { ApiError } from './client.ts'
+import { ApiError, OlderServerError } from './client.ts'
 import type { QueryName } from './query-names.ts'
 import { reuseUnchanged } from './reuse-unchanged.ts'
 
@@ -272,7 +272,10 @@ export function isNotFound(error: Error | null): boolean {
 
 /** Returns the latest version of a silence, or of the one that continues it. Rejects with an ApiError. */
 export function fetchLatestSilence(client: Pick<ApiClient, 'request'>, id: string): Promise<WireSilence> {
-  return client.request(`api/tocsin/v1/silence/${encodeURIComponent(id)}/latest`)
+  return client.request<WireSilence>(`api/tocsin/v1/silence/${encodeURIComponent(id)}/latest`).catch((error: Error) => {
+    // A server that lacks the route does not say that the silence is gone.
+    throw isNotFound(error) && !error.message.includes('silence not found') ? new OlderServerError() : error
+  })
 }
 
 export function silencePath(id: string): string {

@@ -8,7 +8,7 @@ import type {
   WireSchedule,
   WireSkip,
 } from '../../features/schedules/schema.ts'
-import { type ApiClient, ApiError } from './client.ts'
+import { type ApiClient, ApiError, OlderServerError } from './client.ts'
 
 export const schedulesPath = 'api/tocsin/v1/schedules'
 
@@ -49,16 +49,14 @@ export function skipOccurrence(client: ScheduleClient, body: WireSkip): Promise<
 export async function deleteSchedule(client: ScheduleClient, seen: WireSchedule): Promise<WireSchedule> {
   const options = { method: 'DELETE', basedOn: seen.updatedAt } as const
   const deleted = await client.request<WireSchedule | undefined>(pathOf(seen.id), options)
-  // A replica of an earlier release responds without a body. Its deletion can be undone only by a new schedule.
-  return { ...(deleted ?? { ...seen, id: '' }), skipped: seen.skipped ?? [] }
+  if (deleted === undefined) throw new OlderServerError()
+  return deleted
 }
 
 /** Undoes `deleteSchedule`. The schedule keeps its id, and with it its skips and the edits of its silences. */
-export async function restoreSchedule(client: ScheduleClient, deleted: WireSchedule): Promise<WireSchedule> {
+export function restoreSchedule(client: ScheduleClient, deleted: WireSchedule): Promise<WireSchedule> {
   const { updatedAt, next, skipped, edited, leftAlone, problem, ...body } = deleted
-  const restored = body.id === '' ? undefined : await saveSchedule(client, body, updatedAt).catch(undefinedIfUnknown)
-  // A replica of an earlier release does not restore schedules.
-  return restored ?? saveSchedule(client, asNewSchedule(body, deleted), undefined)
+  return saveSchedule(client, body, updatedAt)
 }
 
 /** Returns the request for a schedule that takes the place of a deleted one, whose skips become its exceptions. */

@@ -5,7 +5,7 @@ import type { WirePostableSilence, WireSilence, WireWrittenSilence } from '../..
 import type { Instant } from '../../model/time/instant.ts'
 import type { PageClock } from '../page-clock.ts'
 import { changedFields, hasSameMatchers, toPostableSilence } from '../silences/wire-silence.ts'
-import { type ApiClient, isOutdated } from './client.ts'
+import { type ApiClient, isOutdated, OlderServerError } from './client.ts'
 import type { OwnWrites } from './own-writes.ts'
 import { fetchLatestSilence, silencePath } from './queries.ts'
 
@@ -177,9 +177,9 @@ async function expire(writer: Writer, current: WireSilence): Promise<ChangeResul
     author: writer.settings.creator.value,
     basedOn: current.updatedAt,
   })
-  if (response?.isChanged === false) return explainSkip(writer, current)
-  const endsAt = new Date(writer.clock.now()).toISOString()
-  const after = response?.silence ?? assumeStored(writer, { ...current, endsAt })
+  const after = response?.silence
+  if (after === undefined) throw new OlderServerError()
+  if (!response?.isChanged) return explainSkip(writer, current)
   writer.ownWrites.record(current, after)
   return { kind: 'changed', before: current, after }
 }
@@ -202,16 +202,10 @@ async function post(
     // Only a request that names a version gets the stored one back.
     basedOn: base?.updatedAt ?? new Date(0).toISOString(),
   })
-  const { silenceID: id, silence = assumeStored(writer, { ...body, id }), isChanged = true } = response
+  const { silence, isChanged = true } = response
+  if (silence === undefined) throw new OlderServerError()
   if (base !== undefined && isChanged) writer.ownWrites.record(base, silence)
   return { silence, isChanged }
-}
-
-/** A replica of an earlier release does not respond with the stored version. */
-function assumeStored({ clock }: Writer, silence: WirePostableSilence & { readonly id: string }): WireSilence {
-  const now = new Date(clock.now()).toISOString()
-  const state = silence.endsAt <= now ? 'expired' : silence.startsAt > now ? 'pending' : 'active'
-  return { ...silence, updatedAt: now, status: { state } }
 }
 
 function hasEnded({ clock }: Writer, { status, endsAt }: WireSilence): boolean {

@@ -85,7 +85,7 @@ test.each([
 
 test('the policy applies to changes, and a silencer cannot leave a reason for an admin', async () => {
   const id = (await post('dba', 'db', { annotations: { policy_override: 'planted', a: 'b' } })).json().silenceID
-  expect((await stored(id)).annotations).toEqual({ a: 'b' })
+  expect((await stored(id)).annotations).toEqual({ a: 'b', tocsin_author: 'someone else' })
   expect((await post('dba', 'db', { id, endsAt: hoursAhead(5) })).status).toBe(400)
 })
 

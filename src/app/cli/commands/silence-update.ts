@@ -33,7 +33,10 @@ export const silenceUpdate = defineCommand({
       const silence = await silenceById(operand, (path) => api.get<WireSilence>(path, { key: 'matchers' }))
       const successor = silence.status.state === 'expired' && !isAmtool && (await findSuccessor(api, operand))
       if (successor)
-        printRemark(io, `warning: ${operand} has ended, and continues as ${successor}, which is not changed`)
+        printRemark(
+          io,
+          `warning: ${operand} has ended, and continues as ${successor}, which is not changed: this creates another silence`,
+        )
       const changed = { ...silence, ...changesOf(silence, flags) }
       const { silenceID } = await api.post<{ readonly silenceID: string }>('api/v2/silences', postable(changed), {
         key: 'silenceID',

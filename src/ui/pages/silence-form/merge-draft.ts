@@ -69,7 +69,8 @@ export function mergeDraft(draft: SilenceDraft, versions: Versions): Merge {
     .filter((field) => isEdited[field] && field !== 'createdBy')
     .map((each) => fieldNames[each])
   const sentences = [
-    // This comes first, because a long comment would push it out of sight on a phone.
+    base.status.state === 'expired' && !isExpired && t`Someone has already recreated this silence.`,
+    // This comes early, because a long comment would push it out of sight on a phone.
     overwritten.length > 0 && t`Saving overwrites someone else’s change: ${formatList(overwritten)}.`,
     changed.length > 0 && t`This silence was changed meanwhile. ${changes}.`,
     changed.length === 0 && !isExpired && t`This silence was saved again meanwhile.`,

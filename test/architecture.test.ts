@@ -91,9 +91,10 @@ describe('features', () => {
       'backup → history',
       'escalation → history',
       'explain → history',
-      'report → explain',
       'report → history',
       'report → simulation',
+      'rotas → history',
+      'silence-upkeep → history',
       'simulation → escalation',
       'simulation → explain',
       'simulation → history',
@@ -253,6 +254,7 @@ const yieldingFiles = {
 
 /** Files that may hold something mutable at module level, each with its reason. */
 const moduleState = {
+  'formats/go/time/location.ts': 'a cache of time zones, which changes no result',
   'model/labels/fingerprint.ts': 'a scratch buffer: nothing in it outlives a call',
   'ui/regexps/re2js-on-demand.ts': 'it holds a module, as an import does',
 }

@@ -16,15 +16,15 @@ export class LinkedSilences {
   readonly #now: Instant
   readonly #bySchedule = new Map<string, Map<Instant, Silence[]>>()
 
-  constructor(silences: Silences, now: Instant) {
+  /** @param only the id of a schedule, to leave out the silences of all others */
+  constructor(silences: Silences, now: Instant, only?: string) {
     this.#silences = silences
     this.#now = now
     for (const { silence } of silences.rows.values()) {
       const id = scheduleOf(silence)
-      const start = id === undefined ? Number.NaN : occurrenceStartOf(silence)
-      if (id === undefined || Number.isNaN(start)) continue
-      const byStart = this.#bySchedule.get(id) ?? new Map<Instant, Silence[]>()
-      this.#bySchedule.set(id, byStart.set(start, [...(byStart.get(start) ?? []), silence]))
+      if (id === undefined || id !== (only ?? id)) continue
+      const start = occurrenceStartOf(silence)
+      if (!Number.isNaN(start)) this.#bySchedule.getOrInsert(id, new Map()).getOrInsert(start, []).push(silence)
     }
   }
 

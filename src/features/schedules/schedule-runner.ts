@@ -1,6 +1,6 @@
 // Keeps the silences in line with the schedules: creates those of the next occurrences, and expires obsolete ones. It
-// runs after each change and once a minute, and persists nothing of its own, so it continues after any failure by
-// running again.
+// runs for a schedule after each change, and for all once a minute, and persists nothing of its own, so it continues
+// after any failure by running again.
 
 import type { SilenceRefusal } from '../../alerting/silences/silence-change.ts'
 import type { SilenceStore } from '../../alerting/silences/silence-store.ts'
@@ -66,20 +66,29 @@ export class ScheduleRunner implements Disposable {
   /** Until when the silences that exist are known to be all that apply. */
   #completeUntil: Instant = 0
   #catchingUp: Promise<void> | undefined
-
-  /** Resolves when the silences agree with all changes up to now, as far as that is possible. */
-  readonly run = shareNextRun(() => this.#run())
+  /** The ids of the schedules for the next run. Undefined for all of them. */
+  #due: Set<string> | undefined
+  readonly #runNext = shareNextRun(() => this.#run())
 
   constructor(options: ScheduleRunnerOptions) {
     this.#options = options
-    this.#unsubscribe = options.bus.on('schedule changed', () => void this.run())
+    this.#unsubscribe = options.bus.on('schedule changed', ({ schedule }) => {
+      this.#due?.add(schedule.id)
+      void this.#runNext()
+    })
+  }
+
+  /** Resolves when the silences agree with all changes up to now, as far as that is possible. */
+  run(): Promise<void> {
+    this.#due = undefined
+    return this.#runNext()
   }
 
   /** Like `run`, but for one schedule. A request thus does not wait while the rules of all others are expanded. */
   async runFor(id: string): Promise<void> {
     const schedule = this.#options.store.get(id)
     if (schedule !== undefined) await this.#process(schedule)
-    await this.#expireObsolete()
+    await this.#expireObsolete(new Set([id]))
   }
 
   /** After a start or a suspension, returns a promise until each schedule that applies now has its silence. */
@@ -102,6 +111,12 @@ export class ScheduleRunner implements Disposable {
     return result === undefined || 'problem' in result ? undefined : result
   }
 
+  /** Takes over the occurrences that a request has just computed and checked for the version that it has stored. */
+  keepExpansion(id: string, result: Expansion): void {
+    const schedule = this.#options.store.get(id)
+    if (schedule !== undefined) this.#expansions.set(schedule, { at: this.#options.clock.now(), result })
+  }
+
   /** Computes the occurrences of a schedule that no run has reached yet, as after a start. Creates no silences. */
   async prepare(schedule: Schedule): Promise<void> {
     if (!this.#expansions.has(schedule)) await this.#inTurn(schedule, () => this.#expand(schedule))
@@ -120,19 +135,21 @@ export class ScheduleRunner implements Disposable {
 
   async #run(): Promise<void> {
     const { clock, store, scheduler } = this.#options
-    this.#timer?.cancel()
+    const due = this.#due
+    if (due === undefined) this.#timer?.cancel()
     if (store.isEmpty || this.#isClosed) return
-    this.#timer = every(clock, minute, () => void this.run())
+    this.#due = new Set()
+    if (due === undefined) this.#timer = every(clock, minute, () => void this.run())
     await this.#options.settling?.()
     await this.catchingUp()
-    this.#completeUntil = clock.now() + maxPause
+    if (due === undefined) this.#completeUntil = clock.now() + maxPause
     const budget = scheduler.startJob()
-    for (const schedule of store.list()) {
+    for (const schedule of due ? [...due].flatMap((id) => store.get(id) ?? []) : store.list()) {
       if (budget.countItem()) await budget.yield()
       if (this.#isClosed) return
       await this.#process(schedule)
     }
-    await this.#expireObsolete()
+    await this.#expireObsolete(due)
   }
 
   /**
@@ -223,13 +240,14 @@ export class ScheduleRunner implements Disposable {
   }
 
   /** Waits with a new version until it was processed, so that alerts stay silenced while a silence is replaced. */
-  async #expireObsolete(): Promise<void> {
+  async #expireObsolete(only: ReadonlySet<string> | undefined): Promise<void> {
     const { clock, store, silences, scheduler } = this.#options
     const now = clock.now()
     const budget = scheduler.startJob()
     for (const { silence } of silences.rows.values()) {
       if (budget.countItem()) await budget.yield()
-      const schedule = silence.endsAt.at > now ? store.getEvenIfDeleted(scheduleOf(silence) ?? '') : undefined
+      const id = silence.endsAt.at > now ? scheduleOf(silence) : undefined
+      const schedule = id === undefined || only?.has(id) === false ? undefined : store.getEvenIfDeleted(id)
       if (schedule === undefined || !(schedule.isDeleted || this.#problems.has(schedule))) continue
       if (isObsolete(silence, store.occurrence(schedule, occurrenceStartOf(silence))) && !this.#isClosed)
         await silences.expire(silence.id)

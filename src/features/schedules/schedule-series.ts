@@ -94,12 +94,12 @@ export class ScheduleSeries implements SilenceSeries {
   /** Returns undefined if the occurrence is skipped, or has got its silence, which a user may have changed since. */
   #silence(expansion: Expansion, index: number): Silence | undefined {
     const start = expansion.starts[index] ?? 0
-    const byStart = this.#derived.get(expansion) ?? new Map<Instant, Silence | undefined>()
-    if (!byStart.has(start)) {
-      const occurrence = this.#sources.store.occurrence(this.schedule, start)
-      this.#derived.set(expansion, byStart.set(start, wantsSilence(occurrence) ? silenceOf(occurrence) : undefined))
-    }
-    const silence = byStart.get(start)
+    const silence = this.#derived
+      .getOrInsertComputed(expansion, () => new Map())
+      .getOrInsertComputed(start, () => {
+        const occurrence = this.#sources.store.occurrence(this.schedule, start)
+        return wantsSilence(occurrence) ? silenceOf(occurrence) : undefined
+      })
     return silence && !this.#sources.silences.hasExisted(silence.id) ? silence : undefined
   }
 }

@@ -73,6 +73,12 @@ export function matchersOf({ matchers }: Pick<ScheduleDraft, 'matchers'>): reado
   return matchers.map(({ type, name, value }) => Matcher.lazy(type, name, value))
 }
 
+/** Whether two versions select the same alerts by the same matchers, in any order. */
+export function haveSameMatchers(one: ScheduleDraft, other: ScheduleDraft): boolean {
+  const textOf = (draft: ScheduleDraft): string => matchersOf(draft).map(String).sort().join()
+  return textOf(one) === textOf(other)
+}
+
 /** Returns what events say about a schedule. */
 export function referenceTo(schedule: Schedule): ScheduleRef {
   const { id, createdBy, comment } = schedule

@@ -100,3 +100,18 @@ test.each(['two words', 'a/b', '0f2a4c1e-8d39-4c52-9a0e-6f1f3b7a52d1', 'x'.repea
     })
   },
 )
+
+test.each([{}, { comment: 'backups' }])('another order of the matchers keeps an extension, with %o', async (change) => {
+  await using server = await started()
+  const matchers = [
+    { name: 'team', value: 'db' },
+    { name: 'job', value: 'pg' },
+  ]
+  await save(server, 'db', schedule('daily', { matchers }))
+  const [running] = await silences(server)
+  const endsAt = new Date(Date.parse(running.endsAt) + hour).toISOString()
+  await server.send('db', 'POST', '/api/v2/silences', { ...running, endsAt })
+  await server.clock.advance(minute)
+  const { body } = await save(server, 'db', schedule('daily', { matchers: matchers.toReversed(), ...change }))
+  expect(body.next[0]).toMatchObject({ state: 'active', endsAt })
+})

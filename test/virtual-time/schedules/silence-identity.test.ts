@@ -1,6 +1,7 @@
 // A silence keeps its author through edits, and the server knows which silence continues which.
 
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
+import { SilenceSuccessors } from '../../../src/alerting/silences/silence-successors.ts'
 import type { WireSilence } from '../../../src/api/v2/schema.ts'
 import { day, hour, minute } from '../../../src/model/time/instant.ts'
 import { bearer, securedServer, tokenOf } from '../../support/identity/secured-server.ts'
@@ -130,4 +131,20 @@ test('a link outlasts the silence that it names', async () => {
   await server.clock.advance(3 * hour)
   await expect.poll(async () => (await server.as('ana', `GET /api/v2/silence/${first}`)).status).toBe(404)
   expect(await server.latest(first)).toBe(second)
+})
+
+test('an edit that has stored no link, as by an older Tocsin, leads on through the history', async () => {
+  await using server = await started([])
+  using _older = vi.spyOn(SilenceSuccessors.prototype, 'link').mockResolvedValue(undefined)
+  const first = await server.save('ci')
+  const second = await server.save('ci', { id: first, matchers: matchersFor('db2') })
+  const third = await server.save('ci', { id: second, matchers: matchersFor('db3') })
+  await expect.poll(() => server.latest(first)).toBe(third)
+})
+
+test('`schedule add` says what it has changed in the schedule with its name', async () => {
+  await using server = await started()
+  const add = (team: string) => server.run('ci', `schedule add team=${team} --name=a --cron=@daily -d 1h -c backup`)
+  expect([(await add('db')).stderr, (await add('db')).stderr]).toEqual(['', ''])
+  expect((await add('web')).stderr).toContain('Updated a: matchers team="db" -> team="web"\n')
 })

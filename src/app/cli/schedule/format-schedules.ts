@@ -40,6 +40,28 @@ export function printSchedules(
   for (const line of flags.output === 'json' ? [] : problems) io.stdout(`${io.screen?.wrap(line) ?? line}\n`)
 }
 
+/** Lists the fields in which two versions differ, as in `duration "6h" -> "3h"`. */
+export function formatChanges(before: WireSchedule, after: WireSchedule): string {
+  const fields = [
+    'matchers',
+    'cron',
+    'rrule',
+    'timeZone',
+    'duration',
+    'start',
+    'until',
+    'exceptions',
+    'comment',
+    'annotations',
+  ] as const
+  const textOf = (schedule: WireSchedule, field: (typeof fields)[number]): string =>
+    field === 'matchers' ? schedule.matchers.map(toMatcher).join(' ') : (JSON.stringify(schedule[field]) ?? 'none')
+  return fields
+    .filter((field) => textOf(before, field) !== textOf(after, field))
+    .map((field) => `${field} ${textOf(before, field)} -> ${textOf(after, field)}`)
+    .join(', ')
+}
+
 /** One line for each occurrence. */
 export function formatOccurrences(
   occurrences: readonly (WirePeriod & Partial<WireOccurrence>)[],

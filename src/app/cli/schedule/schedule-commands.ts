@@ -9,7 +9,7 @@ import { defineCommand, defineGroup, type Invocation } from '../command.ts'
 import { jsonLine, localTimes } from '../output/output-format.ts'
 import { printRemark } from '../output/terminal.ts'
 import { matcherMode, readMatcher, userName, wireMatcher, withAlertName } from '../read-arguments.ts'
-import { formatOccurrences, printSchedules } from './format-schedules.ts'
+import { formatChanges, formatOccurrences, printSchedules } from './format-schedules.ts'
 import { recurrenceFields, recurrenceFlags, scheduleFlags, withFlags } from './schedule-flags.ts'
 
 const root = 'api/tocsin/v1/schedules'
@@ -52,7 +52,11 @@ const add = defineCommand({
     const before = flags.name === '' ? undefined : await getSchedule(api, flags.name).catch(() => undefined)
     const saved = await api.post<WireSchedule>(root, schedule, { key: 'id' })
     io.stdout(asksForJson ? jsonLine(saved) : `${saved.id}\n`)
-    if (before !== undefined) printEffects(before, saved, { flags, io })
+    if (before !== undefined && before.updatedAt !== saved.updatedAt) {
+      // The name may be that of someone else's schedule, or a colleague may have edited it.
+      printRemark(io, `Updated ${flags.name}: ${formatChanges(before, saved)}`)
+      printEffects(before, saved, { flags, io })
+    }
     if (saved.problem !== undefined)
       printRemark(io, `The schedule is saved, but cannot create silences: ${saved.problem}`)
     return 0
@@ -129,8 +133,8 @@ const remove = defineCommand({
   run: async ({ flags, operands: [id], io }) => {
     await using api = await connect({ flags, io })
     const body = await api.delete(pathOf(id))
-    // Earlier releases respond without a body.
-    if (body.startsWith('{')) printLeftAlone(JSON.parse(body), io)
+    if (body === '') throw new CommandLineError('the server is older than this command: check with `tocsin schedule`')
+    printLeftAlone(JSON.parse(body), io)
     return 0
   },
 })

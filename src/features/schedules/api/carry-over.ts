@@ -11,7 +11,13 @@ import { LinkedSilences } from '../linked-silences.ts'
 import { occurrenceStartOf } from '../occurrence.ts'
 import { editedSilenceOf, editsOf } from '../occurrence-edits.ts'
 import type { Expansion, Recurrence } from '../recurrence/recurrence.ts'
-import { matchersOf, type OccurrenceEdits, type Schedule, type ScheduleDraft, type SparedSilence } from '../schedule.ts'
+import {
+  haveSameMatchers,
+  type OccurrenceEdits,
+  type Schedule,
+  type ScheduleDraft,
+  type SparedSilence,
+} from '../schedule.ts'
 import { nextStarts, type ScheduleDeps, wirePeriod } from './read-schedules.ts'
 import { mayChange } from './schedule-admission.ts'
 
@@ -52,7 +58,7 @@ export async function planSave(
   // This takes time, so the silences are read afterwards.
   const moves = await findMoves(deps, [previous.recurrence, next.recurrence])
   const now = deps.clock.now()
-  const replaced = { deps, rights, previous, linked: new LinkedSilences(deps.silences, now) }
+  const replaced = { deps, rights, previous, linked: new LinkedSilences(deps.silences, now, previous.id) }
   const { edits, surplus, outOfBounds } = await findEdited(replaced)
   const isUnchanged = unchangedBy(previous, { next, expansion, now })
   const spared = [...outOfBounds, ...surplus.filter((silence) => isUnchanged(occurrenceStartOf(silence)))].map(spare)
@@ -70,7 +76,7 @@ export async function planSave(
  * so that is recorded for a request that restores the schedule.
  */
 export async function planDeletion({ deps, rights }: Request, previous: Schedule): Promise<CarryOver> {
-  const replaced = { deps, rights, previous, linked: new LinkedSilences(deps.silences, deps.clock.now()) }
+  const replaced = { deps, rights, previous, linked: new LinkedSilences(deps.silences, deps.clock.now(), previous.id) }
   const { edits, outOfBounds } = await findEdited(replaced)
   return {
     fields: { isDeleted: true, edits, spared: outOfBounds.map(spare) },
@@ -129,7 +135,7 @@ function unchangedBy(
   previous: Schedule,
   { next, expansion, now }: { readonly next: ScheduleDraft; readonly expansion: Expansion; readonly now: Instant },
 ): (start: Instant) => boolean {
-  if (matchersOf(previous).join() !== matchersOf(next).join()) return () => false
+  if (!haveSameMatchers(previous, next)) return () => false
   const periods = expansion.starts.map((start) => wirePeriod(start, next.recurrence.duration))
   return (start) => keepsTime(wirePeriod(start, previous.recurrence.duration), periods, now)
 }

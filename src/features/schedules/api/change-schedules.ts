@@ -17,7 +17,7 @@ import { parseZonedTime } from '../../../model/time/zoned-time.ts'
 import { outdatedStatus, versionHeader } from '../../../model/version-header.ts'
 import type { RecordWrite } from '../../../platform/records/record-collection.ts'
 import { editedSilenceOf } from '../occurrence-edits.ts'
-import type { Schedule, ScheduleDraft } from '../schedule.ts'
+import { haveSameMatchers, type Schedule, type ScheduleDraft } from '../schedule.ts'
 import type { WirePostableSchedule, WireSkip } from '../schema.ts'
 import { planDeletion, planSave } from './carry-over.ts'
 import { parseSchedule } from './posted-schedule.ts'
@@ -84,7 +84,7 @@ export async function postSchedule(context: ChangeContext, body: WirePostableSch
     const namesake = next.name && store.findByName(next.name)
     return namesake && namesake.id !== id ? errorResponse(409, `another schedule has the name ${next.name}`) : undefined
   }
-  if (isUnchanged) return renew(context, { ...previous, ...next }, findConflict)
+  if (isUnchanged) return renew(context, { ...previous, ...next, matchers: previous.matchers }, findConflict)
   const expansion = await expandRequested(deps, draft.value.recurrence)
   if (!expansion.ok) return expansion.response
   const admitted = await admitSchedule(store.nextVersion(next, previous), { ...context, expansion: expansion.value })
@@ -104,7 +104,9 @@ export async function postSchedule(context: ChangeContext, body: WirePostableSch
   const added = (carried?.edits ?? []).map((edits) =>
     deps.silences.add(editedSilenceOf(store.occurrence(schedule, edits.occurrence), edits), admitted),
   )
-  const [failure] = await Promise.all([apply(deps, schedule.id, [...writes, store.set(schedule)]), ...added])
+  const write = store.set(schedule)
+  deps.schedules.runner.keepExpansion(schedule.id, expansion.value)
+  const [failure] = await Promise.all([apply(deps, schedule.id, [...writes, write]), ...added])
   return (
     failure ?? scheduleResponse(deps, (await expandedSchedule(deps, schedule.id)) ?? schedule, carried?.outOfBounds)
   )
@@ -143,7 +145,7 @@ export async function postSkip(context: ChangeContext, body: WireSkip): Promise<
   const schedule = found.value
   const span = parseZonedTime(startsAt, Location.parse(schedule.recurrence.timeZone))
   const isMeant = (at: Instant): boolean => span !== undefined && span.first <= at && at <= span.last
-  const view = viewOf(deps)
+  const view = viewOf(deps, scheduleID)
   const moved = movedOccurrences(view, schedule)
   const planned = [...new Set([...nextStarts(deps, schedule), ...moved.keys()])].filter(isMeant)
   const movedThere = [...moved].flatMap(([at, { startsAt }]) => (isMeant(Date.parse(startsAt)) ? at : []))
@@ -158,7 +160,9 @@ export async function postSkip(context: ChangeContext, body: WireSkip): Promise<
     if (!(await mayChange(silence, context)))
       return errorResponse(403, 'you may only skip occurrences within your bounds, and this one has other matchers now')
   const write = store.setSkip(occurrence, { isSkipped, author: rights?.identity?.name }, current[0]?.updatedAt.at)
-  return (await apply(deps, scheduleID, [write])) ?? jsonResponse(wireOccurrence(viewOf(deps), schedule, start))
+  return (
+    (await apply(deps, scheduleID, [write])) ?? jsonResponse(wireOccurrence(viewOf(deps, scheduleID), schedule, start))
+  )
 }
 
 /** A deleted schedule is found only by a request that names a version. */
@@ -180,12 +184,12 @@ function isNewer({ updatedAt }: Schedule, basedOn: Instant | undefined): boolean
  * colleague can renew the authorization of someone who has left.
  */
 function hasSilencesOf(schedule: Schedule, draft: ScheduleDraft): boolean {
-  const copy = ({ matchers, recurrence, comment, annotations }: ScheduleDraft): unknown => {
+  const copy = ({ recurrence, comment, annotations }: ScheduleDraft): unknown => {
     const { [silenceAnnotations.author]: _, ...others } = annotations
     // The copies have the same prototypes, wherever the values come from.
-    return JSON.parse(JSON.stringify([matchers, recurrence, comment, others]))
+    return JSON.parse(JSON.stringify([recurrence, comment, others]))
   }
-  return !schedule.isDeleted && isDeepStrictEqual(copy(schedule), copy(draft))
+  return !schedule.isDeleted && haveSameMatchers(schedule, draft) && isDeepStrictEqual(copy(schedule), copy(draft))
 }
 
 /** Saves who is responsible for a schedule, and its name. Its silences stay, also if its last window has passed. */

@@ -70,7 +70,7 @@ export function scheduleResponse(
   schedule: Schedule,
   outOfBounds: readonly Silence[] = [],
 ): ApiResponse {
-  const view = viewOf(deps)
+  const view = viewOf(deps, schedule.id)
   const leftAlone = outOfBounds.map(
     (silence): WireOccurrence => ({
       ...wireOccurrence(view, schedule, occurrenceStartOf(silence)),
@@ -174,9 +174,12 @@ export function movedOccurrences(view: ScheduleView, schedule: Schedule): Readon
   return moved
 }
 
-/** Reads all silences and skips, so a request calls it once and not for each schedule. */
-export function viewOf(deps: ScheduleDeps): ScheduleView {
-  const linked = new LinkedSilences(deps.silences, deps.clock.now())
+/**
+ * Reads all silences and skips, so a request calls it once and not for each schedule.
+ * @param only the id of a schedule, if the view is used for no other
+ */
+export function viewOf(deps: ScheduleDeps, only?: string): ScheduleView {
+  const linked = new LinkedSilences(deps.silences, deps.clock.now(), only)
   return { ...deps, linked, skippedStarts: deps.schedules.store.skippedStarts() }
 }
 

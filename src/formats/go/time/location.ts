@@ -4,6 +4,10 @@ import { type CivilTime, civilTimeOf, utcDate } from './civil-time.ts'
 
 const secondsPerDay = 86_400
 const maxCachedDays = 1000
+const maxCachedZones = 32
+
+/** Many schedules name the same few zones, and share their offsets. */
+const parsed = new Map<string, Location>()
 
 export class Location {
   static readonly utc: Location = new Location('UTC', undefined)
@@ -30,9 +34,15 @@ export class Location {
   static parse(name: string): Location {
     if (name === '' || name === 'UTC') return Location.utc
     if (name.includes('..') || /^[/\\]/.test(name)) throw new Error('time: invalid location name')
+    const known = parsed.get(name)
+    if (known !== undefined) return known
     const format = formatFor(name)
     if (format === undefined) throw new Error(`unknown time zone ${name}`)
-    return new Location(name, format)
+    const zone = new Location(name, format)
+    if (parsed.size === maxCachedZones) parsed.clear()
+    // The zone of the machine can change.
+    if (name !== 'Local') parsed.set(name, zone)
+    return zone
   }
 
   /** The name that the time zone database prefers, such as `America/New_York` for `US/Eastern`. */

@@ -51,13 +51,8 @@ export class RotaBounds {
    * every team could change it.
    */
   rotasWithin(bounds: Bounds): ReadonlySet<string> {
-    const known = this.#byIdentity.get(bounds)
-    if (known !== undefined) return known
-    const key = keyOf(bounds)
-    const rotas = this.#byKey.get(key) ?? this.#prove(bounds)
-    this.#byKey.set(key, rotas)
-    this.#byIdentity.set(bounds, rotas)
-    return rotas
+    const prove = (): ReadonlySet<string> => this.#byKey.getOrInsertComputed(keyOf(bounds), () => this.#prove(bounds))
+    return this.#byIdentity.getOrInsertComputed(bounds, prove)
   }
 
   /** Says why a rota is not among `rotasWithin`. */

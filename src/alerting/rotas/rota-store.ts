@@ -3,7 +3,6 @@
 
 import { randomUUID } from 'node:crypto'
 import type { EventBus } from '../../model/events/event-bus.ts'
-import { implies } from '../../model/matchers/implies.ts'
 import {
   appliedOverrides,
   type Bounds,
@@ -31,7 +30,7 @@ import type { RecordWrite } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
 import { OverrideRecords } from './override-records.ts'
 import { findCircle, findMismatch, type Mismatch } from './override-rules.ts'
-import { formatBounds, keyOf, matchersOf, RotaBounds, type RotaConfig } from './rota-bounds.ts'
+import { formatBounds, keyOf, RotaBounds, type RotaConfig } from './rota-bounds.ts'
 
 /** Finding who is on call takes time for each override. */
 const maxOverrides = 500
@@ -44,8 +43,6 @@ export type OverrideInput = Omit<Override, 'id' | 'createdAt' | 'madeFor' | 'cov
 
 interface Refusal {
   readonly refusal: string
-  /** True if the reason is the bounds. */
-  readonly isForbidden?: boolean
 }
 
 interface AddedOverride {
@@ -232,9 +229,25 @@ export class RotaStore {
       .map((override) => ({ ...override, problem: this.#problemOf(override) }))
   }
 
-  /** Returns the rotas in which a silencer may override. Without bounds, these are all. */
+  /** Returns the rotas in which an override with these bounds applies. Without bounds, these are all. */
   rotasWithin(bounds: Bounds | undefined): ReadonlySet<string> {
     return (bounds && this.#bounds?.rotasWithin(bounds)) ?? new Set(this.#rotas.keys())
+  }
+
+  /** Returns those rotas without their deleted members. */
+  staffedWithin(bounds: Bounds | undefined): ReadonlyMap<string, Rota> {
+    const names = this.rotasWithin(bounds)
+    return new Map(this.#staffed.entries().filter(([name]) => names.has(name)))
+  }
+
+  /** Says why a rota is not among `rotasWithin`. */
+  whyOutside(rota: string, bounds: Bounds): string | undefined {
+    return this.#bounds?.whyOutside(rota, bounds)
+  }
+
+  /** Returns the rotas in which an override can still take effect, whoever is on call in them. */
+  rotasReachedBy(override: Override): readonly string[] {
+    return [...this.#reachOf(override).keys()]
   }
 
   /**
@@ -269,8 +282,8 @@ export class RotaStore {
     const createdAt = Math.max(now, ...others.map((other) => other.createdAt + 1))
     const override = { ...input, startsAt: Math.max(input.startsAt, now), id: randomUUID(), createdAt }
     const { by, bounds } = override
-    const mistake = this.#checkMembers(override)
-    if (mistake !== undefined) return mistake
+    const mismatch = findMismatch(override, this.staffedWithin(bounds))
+    if (mismatch !== undefined) return { refusal: mismatch.problem }
     if (override.endsAt <= override.startsAt)
       return { refusal: 'an override must end after its start, and in the future' }
     const nearby = [...this.#reachOf(override).values()]
@@ -298,49 +311,18 @@ export class RotaStore {
     return { override, written, isKept: false }
   }
 
-  /**
-   * Returns why a silencer with these bounds may not remove an override. That does not depend on whose shift it is,
-   * because a later override may put its member on call.
-   */
-  checkRemoval(override: Override, bounds: Bounds | undefined): string | undefined {
-    if (bounds === undefined) return undefined
-    const own = matchersOf(bounds)
-    if (override.bounds && matchersOf(override.bounds).every((each) => own.some((binding) => implies(each, binding))))
-      return undefined
-    const reached = [...this.#reachOf(override).keys()]
-    const outside = reached.find((name) => !this.rotasWithin(bounds).has(name))
-    if (reached.length > 0 && outside === undefined) return undefined
-    const reason = outside === undefined ? 'this one is in no such rota' : this.#bounds?.whyOutside(outside, bounds)
-    return `you may only remove overrides that stay in rotas within ${formatBounds(bounds)}: ${reason}`
-  }
-
-  /**
-   * Ends an override now, or returns why these bounds do not allow that. Returns undefined if there is no such
-   * override, or if it has ended.
-   */
-  removeOverride(id: string, author = '', bounds?: Bounds): Refusal | { readonly written: RecordWrite } | undefined {
+  /** Returns an override, unless it has ended or was removed. */
+  getOverride(id: string): Override | undefined {
     const override = this.#records.get(id)
-    const now = this.#options.clock.now()
-    if (override === undefined || override.endsAt <= now || override.removedBy !== undefined) return undefined
-    const refusal = this.checkRemoval(override, bounds)
-    if (refusal !== undefined) return { refusal, isForbidden: true }
-    const endsAt = Math.max(now, override.startsAt)
-    return { written: this.#records.write({ ...override, endsAt, removedBy: author }) }
+    return override && override.endsAt > this.#options.clock.now() && override.removedBy === undefined
+      ? override
+      : undefined
   }
 
-  /** With bounds, both members must be in a rota within them, so that no team puts another team's member on call. */
-  #checkMembers(override: Override): Refusal | undefined {
-    const { receiver, startsAt, bounds } = override
-    const problem = findMismatch(override, this.#staffed)?.problem
-    const own = [...this.#staffed].filter(([, rota]) => membersFrom(rota, startsAt).includes(receiver))
-    if (bounds === undefined || own[0] === undefined) return problem === undefined ? undefined : { refusal: problem }
-    const within = new Map(this.#staffed.entries().filter(([name]) => this.#appliesIn(override, name)))
-    const reason = own.some(([name]) => within.has(name))
-      ? findMismatch(override, within)?.problem
-      : `${receiver} is in no such rota, because ${this.#bounds?.whyOutside(own[0][0], bounds)}`
-    if (reason === undefined) return undefined
-    if (problem !== undefined && own.some(([name]) => within.has(name))) return { refusal: reason }
-    return { refusal: `you may only override in rotas within ${formatBounds(bounds)}: ${reason}`, isForbidden: true }
+  /** Ends an override now, or cancels one that has not begun. */
+  removeOverride(override: Override, author = ''): RecordWrite {
+    const endsAt = Math.max(this.#options.clock.now(), override.startsAt)
+    return this.#records.write({ ...override, endsAt, removedBy: author })
   }
 
   #problemOf(override: Override): string | undefined {
@@ -350,7 +332,7 @@ export class RotaStore {
     const lost = madeFor.find((name) => this.#rotas.has(name) && !this.#appliesIn(override, name))
     if (lost === undefined || madeFor.some((name) => this.#appliesIn(override, name))) return undefined
     if (this.rotasChangedBy(override).length > 0) return undefined
-    return `it applies only in rotas within ${formatBounds(bounds)}, but ${this.#bounds?.whyOutside(lost, bounds)}`
+    return `it applies only in rotas within ${formatBounds(bounds)}, but ${this.whyOutside(lost, bounds)}`
   }
 
   #appliesIn({ bounds }: Override, rota: string): boolean {
@@ -454,8 +436,7 @@ export class RotaStore {
   }
 
   #mismatchOf(override: Override): Mismatch | undefined {
-    if (!this.#mismatches.has(override)) this.#mismatches.set(override, findMismatch(override, this.#rotas))
-    return this.#mismatches.get(override)
+    return this.#mismatches.getOrInsertComputed(override, () => findMismatch(override, this.#rotas))
   }
 }
 

@@ -12,6 +12,7 @@ import * as w from '../../api/wire.ts'
 import { type Bounds, coverageOf, type Override } from '../../model/rota.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { Services } from '../feature.ts'
+import { checkAddition, checkRemoval } from './override-access.ts'
 import { WireOverride, WirePostableOverride } from './schema.ts'
 
 type CheckedOverride = Override & { readonly problem?: string | undefined }
@@ -20,7 +21,7 @@ const refusals = { 400: invalidRequest, 403: refusal("A rota is outside the role
 
 export function overrideRoutes(
   rotas: RotaStore,
-  { scheduler, capacity }: Pick<Services, 'scheduler' | 'capacity'>,
+  { clock, scheduler, capacity }: Pick<Services, 'clock' | 'scheduler' | 'capacity'>,
 ): readonly TocsinRoute[] {
   return [
     defineRoute({
@@ -52,8 +53,11 @@ export function overrideRoutes(
         // Each deleted override leaves a tombstone.
         const noRoom = capacity.refusesToEnter(1, () => 0)
         if (noRoom !== undefined) return errorResponse(400, noRoom)
-        const added = rotas.addOverride({ receiver, by, startsAt, endsAt, createdBy, ...optional })
-        if ('refusal' in added) return errorResponse(added.isForbidden ? 403 : 400, added.refusal)
+        const input = { receiver, by, startsAt: Math.max(startsAt, clock.now()), endsAt, createdBy, ...optional }
+        const forbidden = checkAddition(input, rotas)
+        if (forbidden !== undefined) return errorResponse(403, forbidden)
+        const added = rotas.addOverride(input)
+        if ('refusal' in added) return errorResponse(400, added.refusal)
         const error = await added.written
         if (error !== undefined) return notOnDisk(error)
         return { json: { ...wireOverride(added.override, rotas), ...(added.isKept && { kept: true }) } }
@@ -70,10 +74,11 @@ export function overrideRoutes(
       },
       responses: { 200: { description: 'It has ended' }, 404: refusal('There is no such override'), ...refusals },
       async handle({ query: { id, author }, caller }) {
-        const removed = rotas.removeOverride(id, caller?.identity?.name ?? author?.slice(0, 200), caller?.grant.bounds)
-        if (removed === undefined) return errorResponse(404, 'there is no such override, or it has ended')
-        if ('refusal' in removed) return errorResponse(403, removed.refusal)
-        const error = await removed.written
+        const override = rotas.getOverride(id)
+        if (override === undefined) return errorResponse(404, 'there is no such override, or it has ended')
+        const forbidden = checkRemoval(override, rotas, caller?.grant.bounds)
+        if (forbidden !== undefined) return errorResponse(403, forbidden)
+        const error = await rotas.removeOverride(override, caller?.identity?.name ?? author?.slice(0, 200))
         return error === undefined ? emptyResponse : notOnDisk(error)
       },
     }),
@@ -98,7 +103,7 @@ export function* listOverrides<T>(
  * member is paged, which the later override prevents.
  */
 function listedOverride(override: CheckedOverride, store: RotaStore, bounds: Bounds | undefined): WireOverride {
-  const access = store.checkRemoval(override, bounds) !== undefined && { outOfBounds: true }
+  const access = checkRemoval(override, store, bounds) !== undefined && { outOfBounds: true }
   const wire = { ...wireOverride(override, store), ...access }
   if (wire.rotas === undefined) return wire
   const superseding = store.rotasSuperseding(override)

@@ -11,8 +11,8 @@ RUN sh scripts/setup packages
 COPY tsconfig.json lingui.config.ts vite.config.ts vite.server.config.ts ./
 COPY src src
 RUN npm run build
-# Not needed at run time: source maps, and SQLite for other systems.
-RUN find dist \( -name '*.map' -o -name '*.node' ! -name "linux-$(node -p process.arch).node" \) -delete
+# Not needed at run time: source maps.
+RUN find dist -name '*.map' -delete
 COPY bin /app/bin
 COPY scripts/health-check.mjs /app/scripts/
 COPY LICENSE NOTICE package.json /app/

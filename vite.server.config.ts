@@ -6,7 +6,7 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type Plugin } from 'vite'
 import manifest from './package.json' with { type: 'json' }
-import { adaptPackages, copyEncodingTables, copySqlite } from './scripts/shipped-packages.ts'
+import { adaptPackages, copyEncodingTables } from './scripts/shipped-packages.ts'
 
 export default defineConfig(({ mode }) => ({
   publicDir: false,
@@ -16,7 +16,6 @@ export default defineConfig(({ mode }) => ({
     escapeNonAscii(),
     adaptPackages(),
     copyEncodingTables(),
-    !isWorker(mode) && copySqlite(),
   ],
   resolve: {
     alias: {
@@ -31,8 +30,6 @@ export default defineConfig(({ mode }) => ({
   ssr: {
     noExternal: true,
     external: [
-      // Contains native libraries: see `copySqlite`.
-      'better-sqlite3',
       // grpc-js requires it only for its own diagnostics and for load reports.
       '@grpc/proto-loader',
       // fastify requires these only for features that we do not use: schemas, logging and injected requests.

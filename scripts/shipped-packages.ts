@@ -47,22 +47,6 @@ export function adaptPackages(): Plugin {
 }
 
 /**
- * Copies better-sqlite3 to where dist/ finds it first, with its libraries for all platforms, but without the sources of
- * SQLite.
- */
-export function copySqlite(): Plugin {
-  return {
-    name: 'copy-sqlite',
-    writeBundle({ dir }) {
-      for (const name of ['package.json', 'LICENSE', 'lib', 'prebuilds']) {
-        const path = `node_modules/better-sqlite3/${name}`
-        cpSync(new URL(`../${path}`, import.meta.url), `${dir}/${path}`, { recursive: true })
-      }
-    },
-  }
-}
-
-/**
  * Ships the tables of Chinese, Japanese and Korean encodings as a file, which `@exodus/bytes` reads when a response
  * first needs it. Inside the bundle, they would be in the memory of every thread.
  */

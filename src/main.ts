@@ -13,8 +13,8 @@ for (const signal of ['SIGHUP', 'SIGUSR1', 'SIGUSR2']) process.on(signal, () => 
 process.once('SIGTERM', () => process.exit(128 + 15))
 process.once('SIGINT', () => process.exit(128 + 2))
 
-if (Number.parseInt(process.versions.node, 10) < 26) {
-  process.stderr.write(`tocsin: error: install Node.js 26 or newer. This is Node.js ${process.versions.node}\n`)
+if (Number.parseFloat(process.versions.node) < 26.1) {
+  process.stderr.write(`tocsin: error: install Node.js 26.1 or newer. This is Node.js ${process.versions.node}\n`)
   process.exit(1)
 }
 

@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process'
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import type { NodeBuild } from './node-build.ts'
 
 /** The root of the clone. */
@@ -23,7 +23,7 @@ export function assembleInstallation(
   { node, sbom }: { readonly node: NodeBuild; readonly sbom: string },
 ): void {
   const copy = (from: string, to: string): void => cpSync(from, join(folder, to))
-  for (const path of packedFiles().filter(isForThisPlatform)) copy(join(project, path), path)
+  for (const path of packedFiles()) copy(join(project, path), path)
   copy(join(node.folder, 'bin/node'), 'bin/node')
   copy(join(node.folder, 'LICENSE'), 'dist/licenses/node.txt')
   // The top of the folder has what that of Alertmanager's archive has.
@@ -42,8 +42,4 @@ function packedFiles(): readonly string[] {
   // npm 11 prints a list, and npm 12 an object by package name.
   const [packed] = Object.values<{ files: { path: string }[] }>(JSON.parse(printed))
   return packed?.files.map(({ path }) => path) ?? []
-}
-
-function isForThisPlatform(path: string): boolean {
-  return !path.endsWith('.node') || basename(path) === `${process.platform}-${process.arch}.node`
 }

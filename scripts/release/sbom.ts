@@ -61,10 +61,5 @@ function packagesInBuild(): readonly string[] {
   const bundled = globSync(['dist/licenses/*.md', 'dist/ui/THIRD-PARTY-LICENSES.md'], { cwd: project }).flatMap(
     (path) => Array.from(read(path).matchAll(/^## (\S+) - (\d\S*)/gm), ([, name, version]) => `${name}@${version}`),
   )
-  return [...new Set([...bundled, nameAndVersion(join(project, 'dist/node_modules/better-sqlite3'))])]
-}
-
-function nameAndVersion(folder: string): string {
-  const { name, version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
-  return `${name}@${version}`
+  return [...new Set(bundled)]
 }

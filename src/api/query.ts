@@ -25,9 +25,7 @@ export class Query {
       const name = decode(equals < 0 ? part : part.slice(0, equals))
       const value = equals < 0 ? '' : decode(part.slice(equals + 1))
       if (name === undefined || value === undefined) continue
-      const known = values.get(name)
-      if (known === undefined) values.set(name, [value])
-      else known.push(value)
+      values.getOrInsert(name, []).push(value)
     }
     return new Query(values)
   }

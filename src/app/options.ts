@@ -279,7 +279,7 @@ function warnAboutFlagsWithoutEffect(scanned: Scanned): readonly string[] {
   const byReason = new Map<string, string[]>()
   for (const [name, flag] of Object.entries(serverFlags)) {
     if (!scanned.given.has(name) || flag.noEffect === undefined) continue
-    byReason.set(flag.noEffect, [...(byReason.get(flag.noEffect) ?? []), `--${name}`])
+    byReason.getOrInsert(flag.noEffect, []).push(`--${name}`)
   }
   return [...byReason].map(([reason, names]) => `No effect: ${names.join(', ')} (${reason})`)
 }

@@ -83,7 +83,7 @@ async function run(
 function exitDuringStart(signal: NodeJS.Signals, logger: Logger, output: LogOutput): never {
   logger.info('Stopping during the start', { signal })
   output.flushSync()
-  // `process.exit` interrupts the disk thread, and SQLite's addon aborts the process if that happens while it loads. So
+  // `process.exit` would wait for the disk thread, which may be waiting for another process to release a database. So
   // the signal itself ends the process. Only the first process of a container survives it.
   process.removeAllListeners(signal).kill(process.pid, signal)
   process.exit(0)

@@ -38,10 +38,9 @@ export class MemberClocks {
 
   /** Call this method when another instance has sent the time of its clock. */
   received(name: string, sentAt: Instant): void {
-    const differences = this.#differences.get(name) ?? []
+    const differences = this.#differences.getOrInsert(name, [])
     differences.push(sentAt - this.#options.clock.now())
     if (differences.length > maxComparisons) differences.shift()
-    this.#differences.set(name, differences)
     this.#changed()
   }
 

@@ -87,7 +87,7 @@ test('on Node.js 20, the command says what to install', async () => {
   for (const interpreter of ['sh', 'node'])
     expect(await run(['env', path, interpreter, join(project, 'bin/tocsin')])).toMatchObject({
       code: 1,
-      stderr: 'tocsin: error: install Node.js 26 or newer. This is Node.js 20.20.2\n',
+      stderr: 'tocsin: error: install Node.js 26.1 or newer. This is Node.js 20.20.2\n',
     })
 })
 
@@ -106,10 +106,10 @@ describe('the tarball of npm', () => {
       .replaceAll(/^package\//gm, '')
       .split('\n')
     const wanted =
-      /^(?:bin\/tocsin|dist\/(?:[^/]*\.js|(?:package|multi-byte\.encodings)\.json|(?:licenses|ui|node_modules\/better-sqlite3)\/.*)|docs\/.*|config\/.*|(?:README(?:\.zh-CN)?|SECURITY|CHANGELOG)\.md|LICENSE|NOTICE|package\.json)$/
+      /^(?:bin\/tocsin|dist\/(?:[^/]*\.js|(?:package|multi-byte\.encodings)\.json|(?:licenses|ui)\/.*)|docs\/.*|config\/.*|(?:README(?:\.zh-CN)?|SECURITY|CHANGELOG)\.md|LICENSE|NOTICE|package\.json)$/
     expect(paths).toContain('NOTICE')
     expect(paths.filter((path) => !wanted.test(path))).toEqual([])
-    expect(paths.filter((path) => /\.test\.|\.map$|\/\.built/.test(path))).toEqual([])
+    expect(paths.filter((path) => /\.test\.|\.map$|\/\.built|\.node$/.test(path))).toEqual([])
   })
 
   test('in an empty folder, it brings its five dependencies, and at most 60 MB of its own', async () => {
@@ -205,7 +205,7 @@ describe('npm run release', () => {
       ),
     )
     expect(bundled).toContain('rrule-temporal')
-    const others = ['react', 'better-sqlite3', 'node']
+    const others = ['react', 'node']
     expect(names).toEqual(expect.arrayContaining([...new Set(bundled), ...others]))
     expect(names).not.toContain('vitest')
   })

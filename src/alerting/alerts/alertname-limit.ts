@@ -18,11 +18,7 @@ export class AlertnameLimit {
 
   /** Returns true if the alert is within the limit. In that case, the alert is counted from now on. */
   admit(alert: { alertname: string; fingerprint: Fingerprint; endsAt: Instant; now: Instant }): boolean {
-    let ends = this.#ends.get(alert.alertname)
-    if (ends === undefined) {
-      ends = new Map()
-      this.#ends.set(alert.alertname, ends)
-    }
+    const ends = this.#ends.getOrInsertComputed(alert.alertname, () => new Map())
     if (!ends.has(alert.fingerprint) && ends.size >= this.#capacity) {
       const resolved = firstResolved(ends, alert.now)
       if (resolved === undefined) return false

@@ -200,11 +200,7 @@ export class AlertTally {
   #routingOf(labels: LabelSet): Routing {
     const routes = this.#config === undefined ? [] : matchRoutes(this.#config.route, labels)
     const key = routes.length === 1 ? (routes[0] as Route) : routes.map(({ index }) => index).join()
-    const known = this.#routings.get(key)
-    if (known !== undefined) return known
-    const routing = this.#newRouting(routes)
-    this.#routings.set(key, routing)
-    return routing
+    return this.#routings.getOrInsertComputed(key, () => this.#newRouting(routes))
   }
 
   #newRouting(matching: readonly Route[]): Routing {

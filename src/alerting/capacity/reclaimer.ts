@@ -77,8 +77,7 @@ export class Reclaimer implements CapacityClient {
         receivers.get(receiver)?.some(({ name, index }) => {
           const entry = notificationLog.get(entryKey(keyOf(path), { receiver, name, index }))
           if (entry === undefined) return false
-          const last = this.#read.get(entry) ?? new LastNotification(entry)
-          this.#read.set(entry, last)
+          const last = this.#read.getOrInsertComputed(entry, () => new LastNotification(entry))
           return last.has('firing') && last.statusOf(labels) === 'firing'
         }),
       )

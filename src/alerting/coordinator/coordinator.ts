@@ -157,17 +157,14 @@ export class Coordinator {
    */
   recipientsAt(now: Instant): (group: Group) => readonly (Recipient & { readonly isRetired?: true })[] {
     const known = new Map<Group, readonly Recipient[]>()
-    return (group) => {
-      const recipients = known.get(group) ?? [
+    return (group) =>
+      known.getOrInsertComputed(group, () => [
         ...this.deliveries.rotaDelivery.recipientsOf(snapshotOf(group, now)),
         ...(this.escalator.of(group)?.recipients() ?? []),
         ...this.#services.closer.incidents
           .retired(snapshotOf(group, now))
           .flatMap(({ recipients }) => recipients.map((each) => ({ ...each, isRetired: true }))),
-      ]
-      known.set(group, recipients)
-      return recipients
-    }
+      ])
   }
 
   /**

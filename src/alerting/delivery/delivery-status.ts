@@ -167,11 +167,7 @@ export class DeliveryStatuses {
   /** Like `of`, for questions about the alerts of many groups. The entry of each group is read once. */
   byGroup(integration: IntegrationRef): (groupKey: string) => DeliveryStatusOf {
     const known = new Map<string, DeliveryStatusOf>()
-    return (groupKey) => {
-      const deliveryStatusOf = known.get(groupKey) ?? this.of(groupKey, integration)
-      known.set(groupKey, deliveryStatusOf)
-      return deliveryStatusOf
-    }
+    return (groupKey) => known.getOrInsertComputed(groupKey, () => this.of(groupKey, integration))
   }
 
   /**
@@ -197,8 +193,7 @@ export class DeliveryStatuses {
         .filter(({ entries }) => entries.has(labels.fingerprint))
       for (const groupKey of [...latest, ...waiting.map(({ envelope }) => envelope.groupKey).toReversed()]) {
         const key = keyOf(toFallbackOf(pathOfKey(groupKey), hop.failed, hop.member))
-        const inDigest = digests.get(key) ?? this.#inDigest(key, integration)
-        digests.set(key, inDigest)
+        const inDigest = digests.getOrInsertComputed(key, () => this.#inDigest(key, integration))
         if (inDigest(labels).state !== 'none') return inDigest(labels)
       }
       return none

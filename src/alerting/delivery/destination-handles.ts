@@ -22,10 +22,8 @@ export class DestinationHandles {
 
   /** Returns the handle for a notification's destination. */
   open(group: GroupHandle, notification: Notification): GroupHandle {
-    const handles = this.#handles.get(group) ?? new Map<string, { readonly groupKey: string }>()
-    const handle = handles.get(idOf(notification)) ?? { groupKey: notification.groupKey }
-    this.#handles.set(group, handles.set(idOf(notification), handle))
-    return handle
+    const handles = this.#handles.getOrInsertComputed(group, () => new Map())
+    return handles.getOrInsert(idOf(notification), { groupKey: notification.groupKey })
   }
 
   /** See `DeliveryLayer`. */

@@ -37,8 +37,7 @@ export class GroupIndex implements Iterable<Group> {
 
   add(group: Group): void {
     const { route, labels } = group
-    const groups = this.#groups.get(route) ?? new Map<string, Group>()
-    this.#groups.set(route, groups)
+    const groups = this.#groups.getOrInsertComputed(route, () => new Map())
     groups.set(groupingKeyFor(route, labels), group)
     if (group.hasForeignKey) this.#hasForeignKeys = true
     this.#byKey?.set(group.key, [...this.withKey(group.key), group])

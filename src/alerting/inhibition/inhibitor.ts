@@ -47,8 +47,7 @@ export class Inhibitor {
       // With the most common label first, `[node, disk]` and `[job, node]` share an index.
       const names = rule.equal.toSorted().sort((one, other) => usesOf(other) - usesOf(one))
       const common = indexes.size < maxIndexes || indexes.has(names[0]) ? names.shift() : undefined
-      const index = indexes.get(common) ?? new SourceIndex(common, waitsForCauseUntil)
-      indexes.set(common, index)
+      const index = indexes.getOrInsertComputed(common, () => new SourceIndex(common, waitsForCauseUntil))
       const kind = index.addRule(rule, order, names)
       if (kind.rules.length === 1) this.#bySource.add(kind, rule.sourceMatchers, order)
     }

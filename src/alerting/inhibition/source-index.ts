@@ -69,11 +69,16 @@ export class SourceIndex {
    */
   addRule(rule: InhibitRule, order: number, otherNames: readonly string[]): SourceKind {
     const key = formatMatchers(rule.sourceMatchers.toSorted(compareMatchers))
-    const kind = this.#kinds.get(key) ?? { index: this, matchers: rule.sourceMatchers, rules: [], isSeen: false }
-    this.#kinds.set(key, kind)
+    const kind = this.#kinds.getOrInsertComputed(key, () => ({
+      index: this,
+      matchers: rule.sourceMatchers,
+      rules: [],
+      isSeen: false,
+    }))
     const equal = otherNames.map((name) => {
-      const division = this.#divisionsByLabel.get(name) ?? (({ alert }: Source) => [alert.labels.get(name)])
-      this.#divisionsByLabel.set(name, division)
+      const division = this.#divisionsByLabel.getOrInsertComputed(name, () => ({ alert }: Source) => [
+        alert.labels.get(name),
+      ])
       return { name, division }
     })
     const withoutTargets: Division = ({ alert }) => (matchAll(rule.targetMatchers, alert.labels) ? [] : [true])

@@ -164,9 +164,7 @@ export function dropResolvedFrom(parts: Map<unknown, SourceList>, now: Instant):
 }
 
 function partOf<Key>(parts: Map<Key, SourceList>, key: Key): SourceList {
-  const part = parts.get(key) ?? new SourceList()
-  parts.set(key, part)
-  return part
+  return parts.getOrInsertComputed(key, () => new SourceList())
 }
 
 function inhibits({ alert }: Source, { at, isStrict }: Search): boolean {

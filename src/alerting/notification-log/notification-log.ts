@@ -325,7 +325,7 @@ export class NotificationLog implements AsyncDisposable {
   #index({ key, groupKey, receiver }: LogEntry): void {
     const path = pathOfKey(groupKey)
     if (!isIndirect(path)) return
-    this.#indirect.set(path.group, (this.#indirect.get(path.group) ?? new Map()).set(key, { path, receiver }))
+    this.#indirect.getOrInsert(path.group, new Map()).set(key, { path, receiver })
   }
 
   #unindex({ key, groupKey }: LogEntry): void {

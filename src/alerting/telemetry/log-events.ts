@@ -43,8 +43,7 @@ function logBugs({ logger }: LogListenerOptions): Listeners {
     'bug reported': ({ where, stack }) => {
       // The class and two frames, because the first may be a built-in function such as JSON.parse.
       const origin = [where, ...stack.split('\n', 3)].join()
-      const throttled = byOrigin.get(origin) ?? logger.throttled()
-      byOrigin.set(origin, throttled)
+      const throttled = byOrigin.getOrInsertComputed(origin, () => logger.throttled())
       throttled.error('Unexpected exception. Please report this bug', { where, stack })
     },
   }
@@ -218,8 +217,7 @@ function logAccess({ logger }: LogListenerOptions): Listeners {
     'access denied': ({ client, reason, message }) => {
       // The first request of every browser has no credentials.
       const level = reason === 'no credentials' ? 'debug' : 'warn'
-      const throttled = denials.get(reason) ?? logger.throttled()
-      denials.set(reason, throttled)
+      const throttled = denials.getOrInsertComputed(reason, () => logger.throttled())
       throttled.log(level, 'Access denied', { ...who(client), reason, err: message })
     },
     'identity provider failed': ({ source, error }) =>
@@ -240,8 +238,7 @@ function logStorage({ logger }: LogListenerOptions): Listeners {
       logger.warn('Waiting for another process to release the data directory', { directory, maxWaitMs: maxWait })
     },
     'storage failed': ({ file, tables, error }) => {
-      const throttled = failures.get(file) ?? logger.throttled()
-      failures.set(file, throttled)
+      const throttled = failures.getOrInsertComputed(file, () => logger.throttled())
       const of = tables.join(' ') || undefined
       throttled.error('Storage failed', { file, tables: of, err: error })
     },

@@ -1,7 +1,7 @@
 // HTTP basic authentication with bcrypt hashes. Results are cached, because comparing a password with a hash takes
 // about a tenth of a second of CPU time.
 
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { type ComparePassword, PasswordQueue } from './password-queue.ts'
 
 /** The maximum number of cached successful logins, and also of cached failed logins. */
@@ -72,7 +72,7 @@ function substitute(user: string, hashes: ReadonlyMap<string, string>): string {
 }
 
 function digest(parts: readonly string[]): string {
-  return createHash('sha256').update(JSON.stringify(parts)).digest('hex')
+  return hash('sha256', JSON.stringify(parts))
 }
 
 function cache(keys: Set<string>, key: string): void {

@@ -110,10 +110,10 @@ function createServerWithHttp2(
   { routing, limits, clock }: Pick<SecureServerOptions, 'routing' | 'limits' | 'clock'>,
 ): Http2SecureServer {
   const settings = { maxConcurrentStreams: 250, maxHeaderListSize: limits.maxHeaderSize }
-  const secure = createHttp2Server({ ...tlsOptions, allowHTTP1: true, settings }, routing as never)
-  // Some supported versions of Node.js ignore these limits for HTTP/1.1 connections if they are passed as options. All
-  // versions read them from the properties of the server.
-  Object.assign(secure, limits)
+  const secure = createHttp2Server(
+    { ...tlsOptions, allowHTTP1: true, settings, http1Options: limits },
+    routing as never,
+  )
   secure.on('session', (session: ServerHttp2Session) => {
     session.socket.setTimeout(limits.keepAliveTimeout, () => session.close())
     session.on('stream', (stream: ServerHttp2Stream) => limitRequestTime(stream))

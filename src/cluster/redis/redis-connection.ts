@@ -4,7 +4,7 @@
 // A connection does not reconnect on its own. When a command fails, the caller closes the connection and opens a new
 // one. In this way, passwords and certificates are read again, and host names are resolved again.
 
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { isIP } from 'node:net'
 import type { ConnectionOptions } from 'node:tls'
 import type { Redis, RedisOptions } from 'ioredis'
@@ -107,9 +107,8 @@ async function connectionOf(openClient: () => Promise<Client>): Promise<RedisCon
         ...keys,
         ...values.map((value) => (typeof value === 'object' ? Buffer.from(value) : value)),
       ]
-      const hash = createHash('sha1').update(script).digest('hex')
       try {
-        return (await commands.value.callBuffer('EVALSHA', hash, ...parameters)) as Reply
+        return (await commands.value.callBuffer('EVALSHA', hash('sha1', script), ...parameters)) as Reply
       } catch (error) {
         if (!`${error}`.includes('NOSCRIPT')) throw error
         return (await commands.value.callBuffer('EVAL', script, ...parameters)) as Reply

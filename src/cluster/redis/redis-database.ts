@@ -11,7 +11,7 @@
 //
 // All methods reject with the error of the connection.
 
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { integrationIn } from '../../alerting/notification-log/log-entry.ts'
 import { type Duration, type Instant, millisecond, second } from '../../model/time/instant.ts'
 import type { SharedRow, SharedTable } from '../cluster.ts'
@@ -203,8 +203,8 @@ export class RedisDatabase {
  * notification log contain the labels of a group, and can have any length.
  */
 function claimKeys(key: string): readonly [string, string] {
-  const hash = (text: string): string => createHash('sha256').update(text).digest('base64url')
-  return [`claim:${hash(key)}`, `recovery:${hash(integrationIn(key))}`]
+  const digest = (text: string): string => hash('sha256', text, 'base64url')
+  return [`claim:${digest(key)}`, `recovery:${digest(integrationIn(key))}`]
 }
 
 function holderText({ processId, name }: ClaimHolder): string {

@@ -14,7 +14,7 @@ export function failingReceivers({ clock, bus, api, coordinator }: Needs): Metri
   /** When this replica has last given up a notification, by receiver and then by the name of the integration. */
   const failedAt = new Map<string, Map<string, Instant>>()
   bus.on('notification failed', ({ integration: { receiver, name } }) => {
-    failedAt.set(receiver, (failedAt.get(receiver) ?? new Map<string, Instant>()).set(name, clock.now()))
+    failedAt.getOrInsert(receiver, new Map()).set(name, clock.now())
   })
   bus.on('config loaded', ({ receivers }) => {
     for (const receiver of new Set(failedAt.keys()).difference(new Set(receivers))) failedAt.delete(receiver)

@@ -1,8 +1,8 @@
 // Reads the alerts of the entries that a summary or a timeline counts.
 
-import type Database from 'better-sqlite3'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { type Matcher, matchAll } from '../../model/matchers/matcher.ts'
+import type { Database } from '../../platform/storage/database.ts'
 
 export interface CountedAlert {
   readonly fingerprint: string
@@ -18,7 +18,7 @@ export interface CountedAlert {
  * Returns a function that reads an alert by its id. It returns the same object each time, because most alerts occur in
  * many entries.
  */
-export function alertReader(database: Database.Database, matchers: readonly Matcher[]): (id: string) => CountedAlert {
+export function alertReader(database: Database, matchers: readonly Matcher[]): (id: string) => CountedAlert {
   const find = database.prepare<[string], Record<'fingerprint' | 'json' | 'name' | 'severity', string>>(
     `SELECT fingerprint, iif(labels = '', '{}', labels) AS json,
       iif(labels = '', '', coalesce(labels ->> 'alertname', '')) AS name,

@@ -1,8 +1,8 @@
 // The texts and queries of the history's full-text indexes.
 
-import type Database from 'better-sqlite3'
 import { quoteMeta } from '../../formats/go/text/quote-meta.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
+import type { Database } from '../../platform/storage/database.ts'
 
 /** A matcher with more values is not looked up in the index. */
 const maxValues = 100
@@ -64,7 +64,7 @@ export interface WordPlaces {
  * the second in the entry of a notification, which have separate indexes. Undefined if the text has no words.
  */
 export function placeWords(
-  database: Database.Database,
+  database: Database,
   text: string,
   isEvent: (word: string) => boolean,
 ): readonly WordPlaces[] | undefined {
@@ -113,7 +113,7 @@ function prefixQuery(word: string): string {
  * The index finds only the beginnings of words. So this returns the words in the labels of the newest alerts that end
  * in a given one: `postgresqldeadlocks` for `deadlocks`.
  */
-function findLongerWords(database: Database.Database, word: string): ReadonlySet<string> {
+function findLongerWords(database: Database, word: string): ReadonlySet<string> {
   const found = new Set<string>()
   if (word.length < minInnerLength) return found
   const pattern = new RegExp(`(?<![\\p{L}\\p{N}])[\\p{L}\\p{N}]{1,100}?${quoteMeta(word)}`, 'giu')

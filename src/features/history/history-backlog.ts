@@ -2,7 +2,7 @@
 // more.
 
 import { brotliDecompressSync } from 'node:zlib'
-import type Database from 'better-sqlite3'
+import type { Database } from '../../platform/storage/database.ts'
 import type { HistoryBatch } from './history-entry.ts'
 import { decodeBatch } from './queue/batch-format.ts'
 
@@ -13,13 +13,13 @@ interface Row {
   /** The number of entries and repetitions. */
   readonly entries: number
   /** The compressed bytes of the entries. */
-  readonly batch: Buffer
+  readonly batch: Uint8Array
   /** In JSON. */
   readonly repetitions: string
 }
 
 /** Passes each batch to `write`, oldest first, and then deletes it. A batch that cannot be read is left out. */
-export function emptyBacklog(database: Database.Database, write: (batch: HistoryBatch) => void): void {
+export function emptyBacklog(database: Database, write: (batch: HistoryBatch) => void): void {
   const oldest = database.prepare<[], Row>('SELECT * FROM backlog ORDER BY id LIMIT 1')
   for (let row = oldest.get(); row !== undefined; row = oldest.get()) {
     const batch = decode(row)

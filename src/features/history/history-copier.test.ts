@@ -3,7 +3,6 @@
 import { readdirSync, writeFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { buffer } from 'node:stream/consumers'
-import Database from 'better-sqlite3'
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
@@ -11,6 +10,7 @@ import { encodeBatch } from '../../../test/support/storage/history.ts'
 import { minute } from '../../model/time/instant.ts'
 import { WorkerPool } from '../../platform/event-loop/workers/worker-pool.ts'
 import { workerFile } from '../../platform/package-files.ts'
+import { Database } from '../../platform/storage/database.ts'
 import type { EncodedBatch, HistoryCopy } from './history-entry.ts'
 import { HistoryThread } from './history-thread.ts'
 
@@ -44,7 +44,7 @@ async function entriesIn({ stream, size }: HistoryCopy): Promise<unknown> {
   await writeFile(`${scratch.path}/history.db`, bytes)
   using stack = new DisposableStack()
   const database = stack.adopt(new Database(`${scratch.path}/history.db`), (opened) => opened.close())
-  expect(database.pragma('integrity_check', { simple: true })).toBe('ok')
+  expect(database.pragma('integrity_check')).toBe('ok')
   return database.prepare('SELECT count(*) FROM entries').pluck().get()
 }
 

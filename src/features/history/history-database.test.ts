@@ -1,9 +1,9 @@
 import { copyFileSync, existsSync, statSync } from 'node:fs'
-import Database from 'better-sqlite3'
 import { expect, test, vi } from 'vitest'
 import { bulk } from '../../../test/support/bulk.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
+import { Database } from '../../platform/storage/database.ts'
 import { HistoryDatabase, type HistoryDatabaseOptions } from './history-database.ts'
 import type { HistoryEntry, HistoryQuery } from './history-entry.ts'
 

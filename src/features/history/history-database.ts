@@ -3,11 +3,11 @@
 
 import { statfsSync } from 'node:fs'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import Database from 'better-sqlite3'
+import { errorMessage } from '../../model/error-message.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
-import { withoutTermination } from '../../platform/event-loop/workers/termination-guard.ts'
 import { ignoreUnsupported } from '../../platform/optional-file-calls.ts'
+import { Database, type SqlValue } from '../../platform/storage/database.ts'
 import { indexText } from './full-text.ts'
 import { emptyBacklog } from './history-backlog.ts'
 import type {
@@ -61,7 +61,7 @@ const shareAfterDeletion = 0.9
 export class HistoryDatabase implements Disposable {
   /** In bytes. It applies from the next write. */
   maxSize: number
-  readonly #database: Database.Database
+  readonly #database: Database
   readonly #retention: Duration
   readonly #clock: Pick<Clock, 'now'>
   readonly #statements: ReturnType<typeof prepareStatements>
@@ -69,14 +69,14 @@ export class HistoryDatabase implements Disposable {
   /**
    * Opens or creates the file.
    * @throws NewerHistoryError
-   * @throws SqliteError when the file is damaged, is not a database, or cannot be opened
+   * @throws Error when the file is damaged, is not a database, or cannot be opened, and if SQLite lacks a feature
    */
   constructor({ path, retention, maxSize, clock }: HistoryDatabaseOptions) {
     this.#retention = retention
     this.maxSize = maxSize
     this.#clock = clock
-    // The first database loads SQLite's addon, which aborts the process if it is interrupted.
-    this.#database = withoutTermination(() => new Database(path))
+    checkSqlite()
+    this.#database = new Database(path)
     try {
       this.#database.pragma('locking_mode = EXCLUSIVE')
       // This affects only a new file, which can then give space back.
@@ -84,7 +84,7 @@ export class HistoryDatabase implements Disposable {
       this.#database.pragma('journal_mode = WAL')
       // Each transaction waits for the disk (fsync), because the log is deleted afterwards.
       this.#database.pragma('synchronous = FULL')
-      // 4 MiB of cached pages instead of 16. The operating system caches the file too, and gives that memory up when it
+      // 4 MiB of cached pages. The operating system caches the file too, and gives that memory up when it
       // is needed.
       this.#database.pragma('cache_size = -4096')
       this.#emptyLog()
@@ -125,11 +125,11 @@ export class HistoryDatabase implements Disposable {
     this.#deleteOld()
     const isTooLarge = (): boolean =>
       this.#pages.free > 0 && (this.#pages.used + this.#pages.free) * this.#pages.size > this.maxSize
-    if (isTooLarge() && this.#database.pragma('auto_vacuum', { simple: true }) === 0) {
+    if (isTooLarge() && this.#database.pragma('auto_vacuum') === 0) {
       // The file is from an earlier version. Rewriting it takes room for a temporary copy, and for another one in the
       // write-ahead log.
       try {
-        const { bavail, bsize } = statfsSync(this.#database.name)
+        const { bavail, bsize } = statfsSync(this.#database.path)
         if (bavail * bsize > 3 * this.status.size) this.#database.exec('VACUUM')
       } catch (error) {
         ignoreUnsupported(error)
@@ -209,19 +209,17 @@ export class HistoryDatabase implements Disposable {
   }
 
   #createSchema(path: string): void {
-    const version = Number(this.#database.pragma('user_version', { simple: true }))
+    const version = Number(this.#database.pragma('user_version'))
     if (version > migrations.length) {
       throw new NewerHistoryError(
         `${path} was written by a newer version of Tocsin: start that version, or move the file away to begin a new history`,
       )
     }
     if (version === migrations.length) return
-    this.#database
-      .transaction(() => {
-        for (const statements of migrations.slice(version)) this.#database.exec(statements)
-        this.#database.pragma(`user_version = ${migrations.length}`)
-      })
-      .immediate()
+    this.#database.transaction(() => {
+      for (const statements of migrations.slice(version)) this.#database.exec(statements)
+      this.#database.pragma(`user_version = ${migrations.length}`)
+    })
   }
 
   get #pages(): { readonly used: number; readonly free: number; readonly size: number } {
@@ -256,7 +254,7 @@ export class HistoryDatabase implements Disposable {
     let lastId = this.#statements.lastId.get() ?? 0
     let length = 0
     const commit = (): void => {
-      this.#database.transaction(() => this.#insertBatch({ entries, repetitions })).immediate()
+      this.#database.transaction(() => this.#insertBatch({ entries, repetitions }))
       entries.length = repetitions.length = length = 0
       this.#limitLog()
       this.#deleteOld()
@@ -283,7 +281,7 @@ export class HistoryDatabase implements Disposable {
     const { endedBefore, firstId, lastId, oldest } = this.#statements
     const before = this.#clock.now() - this.#retention
     const deleted = (ids: readonly number[]): number => {
-      if (ids.length > 0) this.#database.transaction(() => this.#delete(ids)).immediate()
+      if (ids.length > 0) this.#database.transaction(() => this.#delete(ids))
       if (ids.length > 0) this.#limitLog()
       return ids.length
     }
@@ -349,7 +347,7 @@ export class HistoryDatabase implements Disposable {
     statements.deleteConfigTexts.run()
   }
 
-  #groupId(text: string): number | bigint {
+  #groupId(text: string): number {
     const { findGroup, insertGroup } = this.#statements
     return findGroup.get(text) ?? insertGroup.run(text).lastInsertRowid
   }
@@ -360,7 +358,7 @@ export class HistoryDatabase implements Disposable {
    * @param text the text of its first entry. It is indexed together with the labels, because an index takes most of the
    * time of an insertion.
    */
-  #insertAlert({ fingerprint, labels }: HistoryAlert, knownId?: number, text = ''): number | bigint {
+  #insertAlert({ fingerprint, labels }: HistoryAlert, knownId?: number, text = ''): number {
     const { insertAlert, setAlertLabels, insertAlertText } = this.#statements
     const json = labels === undefined ? '' : JSON.stringify(recordOf(labels))
     const id = knownId ?? insertAlert.run(fingerprint, json).lastInsertRowid
@@ -390,6 +388,23 @@ export class HistoryDatabase implements Disposable {
   }
 }
 
+/** A distribution's Node.js may use the system's SQLite, which can be older, or built without the full-text index. */
+function checkSqlite(): void {
+  const database = new Database(':memory:')
+  try {
+    database.exec(
+      "CREATE VIRTUAL TABLE t USING fts5 (text, content = '', contentless_delete = 1); SELECT concat('[]' -> 0)",
+    )
+  } catch (cause) {
+    const reason = `it needs SQLite 3.44 or newer with FTS5 and JSON, and this Node.js has ${process.versions.sqlite} (${errorMessage(cause)})`
+    throw new Error(`the history is off, because ${reason}: use the Node.js of nodejs.org, or Tocsin's archive`, {
+      cause,
+    })
+  } finally {
+    database.close()
+  }
+}
+
 function approximateLength({ payload = '', alerts = [], annotations }: HistoryEntry): number {
   const lengthOf = (pairs: TextPairs | undefined): number =>
     pairs?.values.reduce((sum, { length }) => sum + length, 0) ?? 0
@@ -414,8 +429,8 @@ function searchableText(receiver: string | undefined, details: WireHistoryDetail
     .join('\n')
 }
 
-function prepareStatements(database: Database.Database) {
-  const prepare = <P extends unknown[], R = unknown>(sql: string) => database.prepare<P, R>(sql)
+function prepareStatements(database: Database) {
+  const prepare = <P extends SqlValue[], R = unknown>(sql: string) => database.prepare<P, R>(sql)
   return {
     lastId: prepare<[], number | null>('SELECT max(id) FROM entries').pluck(),
     firstId: prepare<[], number | null>('SELECT min(id) FROM entries').pluck(),
@@ -455,7 +470,7 @@ function prepareStatements(database: Database.Database) {
     deleteEntryAlerts: prepare('DELETE FROM entry_alerts WHERE entry = ?'),
     insertPayload: prepare('INSERT INTO payloads VALUES (?, ?, ?, ?)'),
     insertPayloadBlock: prepare('INSERT INTO payload_blocks VALUES (?, ?)'),
-    payloadOf: prepare<[number], { text: Buffer; start: number; length: number }>(
+    payloadOf: prepare<[number], { text: Uint8Array; start: number; length: number }>(
       'SELECT text, start, length FROM payloads JOIN payload_blocks ON payload_blocks.id = block WHERE entry = ?',
     ),
     deletePayload: prepare('DELETE FROM payloads WHERE entry = ?'),

@@ -5,7 +5,7 @@ import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { CallBack } from '../../platform/event-loop/workers/worker-protocol.ts'
 import { restrictDatabase } from '../../platform/storage/file-modes.ts'
 import { quarantineFile } from '../../platform/storage/recovery/quarantine-file.ts'
-import { filePermissionErrorOf } from '../../platform/storage/storage-error.ts'
+import { filePermissionErrorOf, isDamage } from '../../platform/storage/storage-error.ts'
 import type { HistoryDatabase } from './history-database.ts'
 import type { HistoryFile, HistoryStatus } from './history-entry.ts'
 import { indexLog } from './log/index-log.ts'
@@ -87,8 +87,3 @@ export function historyJobs(clock: Pick<Clock, 'now'>) {
 }
 
 export type HistoryJobs = ReturnType<typeof historyJobs>
-
-function isDamage(error: unknown): boolean {
-  const code = error instanceof Error && 'code' in error ? String(error.code) : ''
-  return code === 'SQLITE_NOTADB' || code.startsWith('SQLITE_CORRUPT')
-}

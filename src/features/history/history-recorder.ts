@@ -464,8 +464,7 @@ export class HistoryRecorder implements AsyncDisposable {
 
   /** Adds an entry about a group. If it is a repetition of an earlier entry, extends that entry instead. */
   #recordRepeatable({ kind, groupKey, subject, content, position, fields }: RepeatableEntry): void {
-    const ofGroup = this.#lastOfGroups.get(groupKey) ?? new Map<string, LastEntry>()
-    this.#lastOfGroups.set(groupKey, ofGroup)
+    const ofGroup = this.#lastOfGroups.getOrInsertComputed(groupKey, () => new Map())
     const last = ofGroup.get(subject)
     const now = this.#options.clock.now()
     const isRepetition = last?.content === content && last.position === position - 1

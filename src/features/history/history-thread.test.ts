@@ -4,17 +4,18 @@ import { hash } from 'node:crypto'
 import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { Worker } from 'node:worker_threads'
 import { brotliCompressSync } from 'node:zlib'
-import Database from 'better-sqlite3'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { bulk } from '../../../test/support/bulk.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
 import { encodeBatch } from '../../../test/support/storage/history.ts'
 import { WorkerPool } from '../../platform/event-loop/workers/worker-pool.ts'
 import { workerFile } from '../../platform/package-files.ts'
+import { Database } from '../../platform/storage/database.ts'
 import { sizeOf } from '../../platform/storage/sqlite/data-directory.ts'
 import { HistoryDatabase } from './history-database.ts'
 import type { EncodedBatch } from './history-entry.ts'
+import { historyJobs } from './history-jobs.ts'
 import { HistoryThread } from './history-thread.ts'
 
 const firstEntry = encodeBatch({ entries: [{ id: 1, at: 5, kind: 'config loaded' }], repetitions: [] })
@@ -201,4 +202,18 @@ test('a thread that was killed is replaced, and each entry is stored once', asyn
   await interrupted
   expect((await history.search({ limit: 500 })).entries).toHaveLength(400)
   expect(workers).toHaveLength(2)
+})
+
+test('an SQLite without the full-text index says why the history is off, and leaves its file alone', async () => {
+  await using scratch = await scratchDirectory()
+  const file = { path: `${scratch.path}/history.db`, retention: 1e13, maxSize: 1e9 }
+  writeFileSync(file.path, 'entries')
+  const { exec } = Database.prototype
+  using _lacking = vi.spyOn(Database.prototype, 'exec').mockImplementation(function (this: Database, sql) {
+    return exec.call(this, sql.replaceAll('USING fts5', 'USING missing'))
+  })
+  await expect(historyJobs(new ManualClock(0)).historyStatus(file)).rejects.toThrow(
+    /^the history is off, because it needs SQLite 3.44 .*no such module/,
+  )
+  expect(readFileSync(file.path, 'utf8')).toBe('entries')
 })

@@ -1,10 +1,10 @@
 // What the history knows about alerts themselves, for someone who plans a silence. These queries read the table of
 // alerts, which has each label set once, so their time does not grow with the number of entries.
 
-import type Database from 'better-sqlite3'
 import { Matcher } from '../../model/matchers/matcher.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
+import type { Database } from '../../platform/storage/database.ts'
 import { labelQuery, wordQuery } from './full-text.ts'
 import type { HistoryQuery } from './history-entry.ts'
 import type { WirePastAlerts, WirePastLabels } from './schema.ts'
@@ -31,7 +31,7 @@ interface AlertRow {
 
 /** Finds the alerts in the database of a HistoryDatabase that match all matchers. */
 export function findPastAlerts(
-  database: Database.Database,
+  database: Database,
   inputs: NonNullable<HistoryQuery['matchers']>,
   clock: Pick<Clock, 'now'>,
 ): WirePastAlerts {
@@ -59,10 +59,7 @@ export function findPastAlerts(
   }
 }
 
-function describe(
-  database: Database.Database,
-  rows: readonly AlertRow[],
-): Pick<WirePastAlerts, 'alerts' | 'receivers'> {
+function describe(database: Database, rows: readonly AlertRow[]): Pick<WirePastAlerts, 'alerts' | 'receivers'> {
   const lastAt = database.prepare<[number], number>('SELECT max(at) FROM entry_alerts WHERE alert = ?').pluck()
   const receivers = database
     .prepare<[number], string>(
@@ -88,7 +85,7 @@ function describe(
  * Counts the labels of the newest alerts.
  * @param near texts whose words also find older alerts
  */
-export function countPastLabels(database: Database.Database, near: readonly string[]): WirePastLabels {
+export function countPastLabels(database: Database, near: readonly string[]): WirePastLabels {
   const rows = new Map<number, AlertRow>()
   for (const row of newestAlerts(database, undefined).take(maxCounted.newest)) rows.set(row.id, row)
   for (const query of near.flatMap((text) => wordQuery(text) ?? [])) {
@@ -105,7 +102,7 @@ export function countPastLabels(database: Database.Database, near: readonly stri
 }
 
 /** @param query a full-text query. Undefined selects all alerts */
-function* newestAlerts(database: Database.Database, query: string | undefined): Generator<AlertRow> {
+function* newestAlerts(database: Database, query: string | undefined): Generator<AlertRow> {
   const sql =
     query === undefined
       ? "SELECT id, fingerprint, labels FROM alerts WHERE labels <> '' ORDER BY id DESC"

@@ -1,8 +1,8 @@
 // Reads the history in bulk, oldest first, for those who count. Unlike a search, it leaves out labels and most details,
 // and returns JSON as text, which the main thread passes on without parsing it.
 
-import type Database from 'better-sqlite3'
 import type { Instant } from '../../model/time/instant.ts'
+import type { Database } from '../../platform/storage/database.ts'
 import {
   type HistoryPosition,
   type HistoryScan,
@@ -24,12 +24,12 @@ const added = `ifnull(details -> 'added', CASE details ->> 'reason'
   WHEN 'first notification' THEN 'true' WHEN 'repeat interval elapsed' THEN '[]' WHEN 'some alerts resolved' THEN '[]' END)`
 
 /** Returns the next entries after a position. A page may be empty although more follow. */
-export function scanHistory(database: Database.Database, { kinds, after, to }: HistoryScan): ScannedPage {
+export function scanHistory(database: Database, { kinds, after, to }: HistoryScan): ScannedPage {
   const next = endOfPage(database, after, to)
   const end = next ?? { at: to, id: Number.MAX_SAFE_INTEGER }
   // Columns take half the time of rows. They are filled in the order of the index. Most entries have one alert, which a
   // join finds fastest.
-  const statement = database.prepare<unknown[], string>(`
+  const statement = database.prepare<[Bounds, ...string[]], string>(`
     SELECT concat(
       '{"at":', json_group_array(CAST(e.at AS INTEGER)),
       ',"kind":', json_group_array(CASE kind ${kinds.map((_, index) => `WHEN ? THEN ${index}`).join(' ')} END),
@@ -37,18 +37,18 @@ export function scanHistory(database: Database.Database, { kinds, after, to }: H
       ',"group":', json_group_array(group_key),
       ',"receiver":', json_group_array(receiver),
       ',"integration":', json_group_array(integration),
-      ',"ended":', json_group_array(json(iif(kind IN ('notification sent', 'notification held'), details -> 'ended'))),
-      ',"added":', json_group_array(json(iif(kind = 'notification sent', ${added}))),
-      ',"laterSteps":', json_group_array(json(iif(kind IN ('notification sent', 'notification held'), details -> 'laterSteps'))),
-      ',"details":', json_group_array(iif(${hasDetails}, details)), '}')
-    FROM ${entries} LEFT JOIN entry_alerts sole ON sole.entry = iif(alert_count = 1, e.id)
+      ',"ended":', json_group_array(json(iif(kind IN ('notification sent', 'notification held'), details -> 'ended', NULL))),
+      ',"added":', json_group_array(json(iif(kind = 'notification sent', ${added}, NULL))),
+      ',"laterSteps":', json_group_array(json(iif(kind IN ('notification sent', 'notification held'), details -> 'laterSteps', NULL))),
+      ',"details":', json_group_array(iif(${hasDetails}, details, NULL)), '}')
+    FROM ${entries} LEFT JOIN entry_alerts sole ON sole.entry = iif(alert_count = 1, e.id, NULL)
     WHERE ${inPage} AND kind IN (${kinds.map(() => '?')})`)
-  return { columns: statement.pluck().get(...kinds, ...kinds, bounds(after, end)) ?? '', next }
+  return { columns: statement.pluck().get(bounds(after, end), ...kinds, ...kinds) ?? '', next }
 }
 
 /** Returns undefined if all that is left fits into the page. */
-function endOfPage(database: Database.Database, after: HistoryPosition, to: Instant): HistoryPosition | undefined {
-  const nth = database.prepare<unknown[], HistoryPosition>(
+function endOfPage(database: Database, after: HistoryPosition, to: Instant): HistoryPosition | undefined {
+  const nth = database.prepare<[Bounds, number], HistoryPosition>(
     `SELECT at, id FROM ${entries} WHERE ${inPage} ORDER BY at, id LIMIT 1 OFFSET ?`,
   )
   // An upper bound, which needs only indexes.
@@ -57,17 +57,19 @@ function endOfPage(database: Database.Database, after: HistoryPosition, to: Inst
     CROSS JOIN entry_alerts ON entry BETWEEN low AND high LIMIT 1 OFFSET ${maxPage.alerts}`)
   const last = { at: to, id: Number.MAX_SAFE_INTEGER }
   for (let count = maxPage.entries; ; count /= 2) {
-    const end = nth.get(count - 1, bounds(after, last))
+    const end = nth.get(bounds(after, last), count - 1)
     if (count === 1 || !hasTooManyAlerts.get(bounds(after, end ?? last))) return end
   }
 }
 
-function bounds(after: HistoryPosition, end: HistoryPosition): Readonly<Record<string, number>> {
+type Bounds = Readonly<Record<'fromAt' | 'fromId' | 'toAt' | 'toId', number>>
+
+function bounds(after: HistoryPosition, end: HistoryPosition): Bounds {
   return { fromAt: after.at, fromId: after.id, toAt: end.at, toId: end.id }
 }
 
 /** See `HistoryStore.lookUp`. */
-export function lookUpScanned(database: Database.Database, { column, ids }: ScannedIds): readonly string[] {
+export function lookUpScanned(database: Database, { column, ids }: ScannedIds): readonly string[] {
   const source = column === 'alerts' ? 'labels FROM alerts' : 'text FROM group_keys'
   const statement = database.prepare<[number], string>(`SELECT ${source} WHERE id = ?`).pluck()
   return ids.map((id) => statement.get(id) ?? '')

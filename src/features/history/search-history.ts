@@ -2,13 +2,13 @@
 // query can occupy the thread for long. If an index can find the entries of an alert, a group or a word, each step
 // reads only those.
 
-import type Database from 'better-sqlite3'
 import { rotaKey } from '../../model/delivery-path.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { Matcher, matchAll } from '../../model/matchers/matcher.ts'
 import { parseMatcher } from '../../model/matchers/matcher-parser.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { type Clock, processCpuTime } from '../../platform/event-loop/clock.ts'
+import type { Database, SqlValue, Statement } from '../../platform/storage/database.ts'
 import { labelQuery, placeWords, silenceQuery, type WordPlaces } from './full-text.ts'
 import {
   coverageKinds,
@@ -81,25 +81,18 @@ interface PreparedQuery extends HistoryQuery {
 class SlowMatchersError extends Error {}
 
 /** An explanation makes a dozen searches, and compiling their statements would take longer than running them. */
-const statements = new WeakMap<Database.Database, Map<string, Database.Statement>>()
+const statements = new WeakMap<Database, Map<string, Statement>>()
 
 const maxStatements = 100
 
-function prepared<Row>(database: Database.Database, sql: string): Database.Statement<unknown[], Row> {
-  const known = statements.get(database) ?? new Map<string, Database.Statement>()
-  statements.set(database, known)
+function prepared<Row>(database: Database, sql: string): Statement<SqlValue[], Row> {
+  const known = statements.getOrInsertComputed(database, () => new Map())
   if (known.size >= maxStatements) known.clear()
-  const statement = known.get(sql) ?? database.prepare(sql)
-  known.set(sql, statement)
-  return statement as Database.Statement<unknown[], Row>
+  return known.getOrInsertComputed(sql, () => database.prepare(sql)) as Statement<SqlValue[], Row>
 }
 
 /** Searches the database of a HistoryDatabase. */
-export function searchHistory(
-  database: Database.Database,
-  query: HistoryQuery,
-  clock: Pick<Clock, 'now'>,
-): HistoryPage {
+export function searchHistory(database: Database, query: HistoryQuery, clock: Pick<Clock, 'now'>): HistoryPage {
   try {
     return search(database, query, clock)
   } catch (error) {
@@ -108,7 +101,7 @@ export function searchHistory(
   }
 }
 
-function search(database: Database.Database, query: HistoryQuery, clock: Pick<Clock, 'now'>): HistoryPage {
+function search(database: Database, query: HistoryQuery, clock: Pick<Clock, 'now'>): HistoryPage {
   const matchers = (query.matchers ?? []).map(({ type, name, value }) => new Matcher(type, name, value))
   // Defining a function makes SQLite compile all statements again.
   if (matchers.length > 0) registerMatchers(database, matchers, clock)
@@ -125,22 +118,19 @@ function search(database: Database.Database, query: HistoryQuery, clock: Pick<Cl
  * of a silence. They throw a SlowMatchersError when `maxMatchTime` is exceeded. `maxSearchTime` is not sufficient,
  * because it is only checked between two steps of a search.
  */
-function registerMatchers(database: Database.Database, matchers: readonly Matcher[], clock: Pick<Clock, 'now'>): void {
+function registerMatchers(database: Database, matchers: readonly Matcher[], clock: Pick<Clock, 'now'>): void {
   const deadline = clock.now() + maxMatchTime
   const cpuLimit = processCpuTime() + maxMatchTime
   const known = new Map<unknown, number>()
-  const decide = (key: unknown, isMatch: () => boolean): number => {
-    const cached = known.get(key)
-    if (cached !== undefined) return cached
-    if (clock.now() > deadline && processCpuTime() > cpuLimit) throw new SlowMatchersError()
-    const result = Number(isMatch())
-    known.set(key, result)
-    return result
-  }
-  database.function('matches', (alert: unknown, labels: unknown) =>
+  const decide = (key: unknown, isMatch: () => boolean): number =>
+    known.getOrInsertComputed(key, () => {
+      if (clock.now() > deadline && processCpuTime() > cpuLimit) throw new SlowMatchersError()
+      return Number(isMatch())
+    })
+  database.define('matches', (alert: unknown, labels: unknown) =>
     decide(alert, () => labels !== '' && matchAll(matchers, LabelSet.fromRecord(JSON.parse(String(labels))))),
   )
-  database.function('names_labels', (texts: unknown) =>
+  database.define('names_labels', (texts: unknown) =>
     decide(texts, () => texts !== null && namesLabels(JSON.parse(String(texts)), matchers)),
   )
 }
@@ -279,7 +269,7 @@ interface Source {
 
 /** Returns the smallest source that an index can read in the order of time. */
 function sourceOf(
-  database: Database.Database,
+  database: Database,
   { fingerprint, groupKey, words, kinds, hasUnsent }: PreparedQuery,
   matchers: readonly Matcher[],
 ): Source {
@@ -322,7 +312,7 @@ function sourceOfAlert(fingerprint: string): Source {
  * Finds the entries of alerts and silences with certain labels, all in one step. Returns undefined if the indexes
  * cannot, or if there are too many.
  */
-function sourceWithLabels(database: Database.Database, matchers: readonly Matcher[]): Source | undefined {
+function sourceWithLabels(database: Database, matchers: readonly Matcher[]): Source | undefined {
   const labels = labelQuery(matchers)
   const silences = silenceQuery(matchers)
   if (labels === undefined || silences === undefined) return undefined
@@ -338,7 +328,7 @@ function sourceWithLabels(database: Database.Database, matchers: readonly Matche
 }
 
 /** Finds the entries of each step that have certain words, or whose alerts have them. */
-function sourceWithWords(database: Database.Database, ways: readonly WordPlaces[]): Source {
+function sourceWithWords(database: Database, ways: readonly WordPlaces[]): Source {
   if (ways.some(({ entry, alert }) => entry.length + alert.length === 0)) return allEntries
   const idRange = database.prepare<(string | number)[], { first: number; last: number }>(
     'SELECT min(id) AS first, max(id) AS last FROM entries e WHERE (e.at, e.id) < (?, ?) AND (e.at, e.id) >= (?, ?)',
@@ -389,7 +379,7 @@ function entriesOf(alerts: Condition): Condition {
 
 /** Reads the entries step by step until the page is full or the time limit is reached. */
 function scan(
-  database: Database.Database,
+  database: Database,
   { from, to, before: start, limit, hasAllAlerts = false, fingerprint }: HistoryQuery,
   {
     source,
@@ -423,7 +413,7 @@ function scan(
 }
 
 function readPage(
-  database: Database.Database,
+  database: Database,
   conditions: readonly Condition[],
   { limit, hasAllAlerts, fingerprint }: { limit: number; hasAllAlerts: boolean; fingerprint: string | undefined },
 ): HistoryPage {

@@ -52,8 +52,9 @@ export function searchableHistory(store: HistoryStore, queue: HistoryQueue, inst
       if (summaries?.to !== query.to) summaries = { to: query.to, byQuery: new Map() }
       const { byQuery } = summaries
       const key = JSON.stringify(query)
-      const summary = byQuery.get(key) ?? queue.flush().then(() => store.summarize(query).catch(unreadable))
-      byQuery.set(key, summary)
+      const summary = byQuery.getOrInsertComputed(key, () =>
+        queue.flush().then(() => store.summarize(query).catch(unreadable)),
+      )
       summary.catch(() => byQuery.delete(key))
       return summary
     },

@@ -1,10 +1,10 @@
 // Counts what has happened in a time range, for an overview: the notifications of each hour, how reliable and how fast
 // each integration was, and the alerts that fired again and again.
 
-import type Database from 'better-sqlite3'
 import { Matcher } from '../../model/matchers/matcher.ts'
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
+import type { Database } from '../../platform/storage/database.ts'
 import { alertReader, type CountedAlert } from './alert-reader.ts'
 import {
   type HistoryKind,
@@ -42,7 +42,7 @@ const maxSeverities = 20
 
 /** Summarizes the database of a HistoryDatabase. */
 export function summarizeHistory(
-  database: Database.Database,
+  database: Database,
   { from, to, receiver, mayBeRota, matchers = [] }: HistorySummaryQuery,
   clock: Pick<Clock, 'now'>,
 ): HistorySummary {
@@ -122,10 +122,9 @@ class SummaryBuilder {
 
   /** Adds one to the number of a name in the hour of `at`. */
   #countIn(countsByName: Map<string, number[]>, name: string, at: Instant): void {
-    const counts = countsByName.get(name) ?? Array.from({ length: this.#hours }, () => 0)
+    const counts = countsByName.getOrInsertComputed(name, () => Array.from({ length: this.#hours }, () => 0))
     const index = Math.floor(at / hour) - this.#firstHour
     counts[index] = (counts[index] ?? 0) + 1
-    countsByName.set(name, counts)
   }
 
   /** @param from the time of the oldest entry that was read */

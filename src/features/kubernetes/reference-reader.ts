@@ -20,8 +20,7 @@ export function referenceReader(
   return async ({ kind, name, key }) => {
     if (!validName.test(name)) return { problem: `this is not the name of a ${kind}` }
     const path = `/api/v1/namespaces/${namespace}/${kind.toLowerCase()}s/${name}`
-    const request = requests.get(path) ?? api.get<KubernetesObject>(path)
-    requests.set(path, request)
+    const request = requests.getOrInsertComputed(path, () => api.get<KubernetesObject>(path))
     try {
       const value = (await request).data?.[key]
       if (typeof value !== 'string') return { problem: `the ${kind} "${name}" has no key "${key}"` }

@@ -1,5 +1,7 @@
 // The upkeep of silences: idle ones expire, receivers get reminders and notices of changes, and old ids lead on.
 
+import { maxGroupDepth, nestsTooDeeply } from '../../model/matchers/regexp-depth.ts'
+import type { Silence } from '../../model/silence.ts'
 import { formatDuration } from '../../model/time/duration.ts'
 import { Counter } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
@@ -20,6 +22,15 @@ export function silenceUpkeepFeature({ logger, coordinator, membership, installe
     help: 'The total number of silences that this replica has expired before their end.',
     labels: ['reason'],
   })
+  const reportTooDeep = ({ id, matchers, endsAt }: Silence): void => {
+    if (
+      endsAt.at <= needs.clock.now() ||
+      !matchers.some(({ type, value }) => type.endsWith('~') && nestsTooDeeply(value))
+    )
+      return
+    const err = `its regular expression has more than ${maxGroupDepth} nested groups: simplify it`
+    logger.warn('A silence matches no alert', { id, err })
+  }
   return {
     routes: [latestSilenceRoute(needs, installed.of(historyFeature).reader)],
     metrics: [expired],
@@ -29,11 +40,13 @@ export function silenceUpkeepFeature({ logger, coordinator, membership, installe
       },
     },
     logLines: {
+      'silence set': ({ silence }) => reportTooDeep(silence),
       'silence expired': ({ silence: { id }, idleFor }) => {
         if (idleFor !== undefined) logger.info('Idle silence expired', { id, idleFor: formatDuration(idleFor) })
       },
     },
     start() {
+      for (const { silence } of needs.silences.rows.values()) reportTooDeep(silence)
       upkeep = new SilenceUpkeep({
         ...needs,
         config: () => coordinator.config,

@@ -4,7 +4,7 @@
 // nodemailer's MimeNode is not used, because it would change the headers: it drops empty ones and a To without an
 // address.
 
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { Instant } from '../../model/time/instant.ts'
 import type { WriteText } from '../../platform/template/compile/rendering.ts'
 import { joinLines } from '../rendering/join-lines.ts'
@@ -112,9 +112,9 @@ export function threadId(
   metadata: MailMetadata,
 ): string | undefined {
   if (!threading.enabled) return undefined
-  const hash = createHash('sha256').update(groupKey).digest('hex').slice(0, 16)
+  const thread = hash('sha256', groupKey).slice(0, 16)
   const day = threading.threadByDate === 'none' ? '' : shiftedDate(metadata).toISOString().slice(0, 10)
-  return `<alert-${hash}-${day}@alertmanager>`
+  return `<alert-${thread}-${day}@alertmanager>`
 }
 
 /** Formats a Date header, such as `Mon, 05 Jan 2026 12:00:00 +0100`. `utcOffset` is in minutes east of UTC. */

@@ -195,11 +195,7 @@ function alertJson({ status, alert }: MessageAlert, serialize: (labels: LabelSet
  */
 function labelSerializer(): (labels: LabelSet) => string {
   const texts = new Map<LabelSet, string>()
-  return (labels) => {
-    const text = texts.get(labels) ?? goJsonLabels(labels)
-    texts.set(labels, text)
-    return text
-  }
+  return (labels) => texts.getOrInsertComputed(labels, () => goJsonLabels(labels))
 }
 
 /** Returns what the colour of a message stands for. */

@@ -137,9 +137,7 @@ export class SmtpTransport implements MailTransport {
 
   #limitFor(sender: string): SubmissionLimit {
     for (const [other, { isOutdated }] of this.#limits) if (isOutdated) this.#limits.delete(other)
-    const limit = this.#limits.get(sender) ?? new SubmissionLimit(this.#clock)
-    this.#limits.set(sender, limit)
-    return limit
+    return this.#limits.getOrInsertComputed(sender, () => new SubmissionLimit(this.#clock))
   }
 
   #poolFor({ server, tls, credentials }: SessionOptions): SessionPool {

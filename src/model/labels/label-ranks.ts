@@ -11,6 +11,9 @@ export const placeNames: readonly string[] = 'namespace cluster zone site datace
 /** Labels that say little without the host, even if a text names them. */
 const partNames: readonly string[] = 'container mountpoint device volume job state status phase reason'.split(' ')
 
+/** Labels that Prometheus gives the series of a pod that it has scraped. */
+const scrapeNames: readonly string[] = ['instance', 'job', 'pod', 'container', 'service']
+
 /** Labels that name a host. */
 export const machineNames: readonly string[] = ['host', 'hostname', 'node', 'instance', 'server']
 
@@ -50,7 +53,7 @@ export function rankOf(name: string, labels: NamedValues, text: string): number 
 
 /** Whether a text has a label's value as words of their own. */
 export function mentions(text: string, value: string): boolean {
-  return value !== '' && text.split(value).some(endsBetweenWords)
+  return value !== '' && text.includes(value) && text.split(value).some(endsBetweenWords)
 }
 
 /** Whether what stood between a piece of a text and the one before it was a word of its own, and no part of a URL. */
@@ -63,6 +66,7 @@ function endsBetweenWords(piece: string, index: number, pieces: readonly string[
  * the pod that was scraped, which has the name of its job. Many rules name them in every text.
  */
 export function isExporterLabel(name: string, labels: Pick<NamedValues, 'get'>): boolean {
+  if (!scrapeNames.includes(name)) return false
   const service = labels.get('service')
   // `CPUThrottlingHigh` drops `job`, and keeps the kubelet's service. Any other service may be the team's own label.
   const job = labels.get('job') || (service.endsWith('kubelet') ? service : '')
@@ -81,5 +85,5 @@ export function isExporterLabel(name: string, labels: Pick<NamedValues, 'get'>):
   if (name === 'instance')
     return job.endsWith('kube-state-metrics') || (pod !== '' && !isOwn(pod) && /^[\d.:]+$/.test(labels.get(name)))
   if (name === 'container') return isOwn(pod || job)
-  return (name === 'pod' || name === 'service' || name === 'job') && isOwn(labels.get(name))
+  return isOwn(labels.get(name))
 }

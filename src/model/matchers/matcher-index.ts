@@ -200,11 +200,7 @@ export class MatcherIndex<T> {
   }
 
   #addTo({ name, values }: RequiredValues, entry: Entry<T>): void {
-    let byValue = this.#byLabel.get(name)
-    if (byValue === undefined) {
-      byValue = new Map()
-      this.#byLabel.set(name, byValue)
-    }
+    const byValue = this.#byLabel.getOrInsertComputed(name, () => new Map())
     for (const value of values) {
       const list = byValue.get(value)
       // Most lists only ever have one entry. A push into an empty array would make V8 allocate room for 17 entries.

@@ -173,11 +173,7 @@ export function outlineOf(source: OutlineSource): Outline {
     labels: withoutSeverity(naming.shared),
     links,
     overview: linkTo('All alerts', `${externalURL}/#/alerts?receiver=${percentEncoded(quoteMeta(receiver))}`),
-    entryOf(alert, change) {
-      const entry = entries.get(alert) ?? describe(alert, change)
-      entries.set(alert, entry)
-      return entry
-    },
+    entryOf: (alert, change) => entries.getOrInsertComputed(alert, () => describe(alert, change)),
     ...(alerts.length === 0 && first && describeNotice(first, spokenTime)),
   }
 }

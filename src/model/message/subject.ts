@@ -45,9 +45,7 @@ export function nameAlerts(alerts: readonly Described[], groupLabels: LabelSet):
   const patternFor = (labels: LabelSet): NamingLabels => {
     const kind = labels.get(alertNameLabel)
     const [one = first, ...others] = patterns.has(kind) ? [] : (kinds.get(kind) ?? [])
-    const pattern = patterns.get(kind) ?? namingLabels([one, ...others], groupLabels.names)
-    patterns.set(kind, pattern)
-    return pattern
+    return patterns.getOrInsertComputed(kind, () => namingLabels([one, ...others], groupLabels.names))
   }
   const { labels: sample } = first
   const best = patternFor(sample)

@@ -134,9 +134,7 @@ class Scanner<C extends CommandSyntax<C>> {
         }
         value = argument.value.text
       }
-      const texts = this.#given.get(name)
-      if (texts === undefined) this.#given.set(name, [value])
-      else texts.push(value)
+      this.#given.getOrInsert(name, []).push(value)
     }
     while (this.#enterDefault());
   }

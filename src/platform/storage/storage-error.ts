@@ -127,9 +127,28 @@ function ownerAdvice(path: string, reason: string): string {
     : ` (it belongs to user ${owner}, and this is user ${user}: run chown -R ${user} on it, or run Tocsin as user ${owner})`
 }
 
+/** The names of the result codes that a disk can cause, from sqlite.org/rescode.html. */
+const sqliteCodes: Readonly<Record<number, string>> = {
+  5: 'BUSY',
+  6: 'LOCKED',
+  8: 'READONLY',
+  10: 'IOERR',
+  11: 'CORRUPT',
+  13: 'FULL',
+  14: 'CANTOPEN',
+  26: 'NOTADB',
+}
+
 function systemCodeOf(thrown: unknown): string {
-  if (!(thrown instanceof Error) || !('code' in thrown) || typeof thrown.code !== 'string') return ''
-  return thrown.code
+  if (!(thrown instanceof Error)) return ''
+  // All errors of SQLite have the same `code`. The lowest byte of `errcode` tells them apart.
+  if ('errcode' in thrown) return `SQLITE_${sqliteCodes[Number(thrown.errcode) & 0xff] ?? 'ERROR'}`
+  return 'code' in thrown && typeof thrown.code === 'string' ? thrown.code : ''
+}
+
+/** Whether SQLite has thrown this because a file is damaged, or is not a database. */
+export function isDamage(thrown: unknown): boolean {
+  return ['SQLITE_NOTADB', 'SQLITE_CORRUPT'].includes(systemCodeOf(thrown))
 }
 
 function messageWithCode(thrown: unknown): string {
@@ -140,8 +159,8 @@ function messageWithCode(thrown: unknown): string {
 
 function codeOf(thrown: unknown): SystemErrorCode {
   const code = systemCodeOf(thrown)
-  if (code === 'SQLITE_NOTADB' || code.startsWith('SQLITE_CORRUPT')) return 'corrupt'
-  if (code.startsWith('SQLITE_BUSY') || code.startsWith('SQLITE_LOCKED')) return 'in use'
+  if (isDamage(thrown)) return 'corrupt'
+  if (code === 'SQLITE_BUSY' || code === 'SQLITE_LOCKED') return 'in use'
   if (code === 'SQLITE_FULL' || code === 'ENOSPC' || code === 'EDQUOT') return 'full'
   return 'unwritable'
 }

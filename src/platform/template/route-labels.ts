@@ -20,9 +20,7 @@ export function lazyRouteLabels(data: Value, render: (text: string, resolve: Res
   function valueFor(dependents: readonly string[], name: string): string {
     const chain = [...dependents, name]
     if (dependents.includes(name)) throw new Error(`route label cycle detected: ${chain.join(' -> ')}`)
-    const value = values.get(name) ?? render(textOf(name), (used) => valueFor(chain, used))
-    values.set(name, value)
-    return value
+    return values.getOrInsertComputed(name, () => render(textOf(name), (used) => valueFor(chain, used)))
   }
   return (name) => valueFor([], name)
 }

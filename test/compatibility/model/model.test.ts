@@ -41,7 +41,8 @@ test.each(merges.cases)('$first and $second merge', ({ first, second, merged }) 
 
 describe('regular expressions', () => {
   // The name of a script with two words, in lower case and without a separator: re2js cannot split it.
-  const differing = ['\\p{olditalic}']
+  // And 1,001 nested groups, which are more than re2js accepts.
+  const differing = ['\\p{olditalic}', `${'(?:'.repeat(1001)}a${')'.repeat(1001)}`]
 
   test.each(regexps.cases.filter(({ source }) => !differing.includes(source)))('$source', ({ source, ...recorded }) => {
     const own = orError(() => {

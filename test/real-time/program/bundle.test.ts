@@ -24,10 +24,17 @@ test('the build loads no package but those that it has left out on purpose', () 
     '@fastify/ajv-compiler',
     '@fastify/fast-json-stringify-compiler',
     '@grpc/proto-loader',
-    'better-sqlite3',
     'light-my-request',
     'pino',
   ])
+})
+
+// The types allow it, because the page imports types from the server's files.
+test('the web UI does not use getOrInsert, which supported browsers lack', () => {
+  const files = globSync(join(import.meta.dirname, '../../../dist/ui/assets/*.js'))
+  const users = files.filter((file) => readFileSync(file, 'latin1').includes('getOrInsert'))
+  // That is core-js, which only still older browsers load.
+  expect(users).toEqual([expect.stringMatching(/\/stable-[^/]*$/)])
 })
 
 test('yaml prints no tokens, whatever the environment says', async () => {

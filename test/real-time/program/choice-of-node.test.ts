@@ -55,17 +55,20 @@ test("if an archive's Node.js lacks a library, the system's runs, and a warning 
 })
 
 test.each([['bin/tocsin'], ['scripts/setup']])('without Node.js, %s says what to install', async (command) => {
-  const stderr = expect.stringMatching(/install Node.js 26 or newer.*The PATH has none/)
+  const stderr = expect.stringMatching(/install Node.js 26.1 or newer.*The PATH has none/)
   expect(await runWith({}, command)).toMatchObject({ code: 1, stderr })
 })
 
 test.each([
   ['24.21.0', false],
   ['25.9.0', false],
-  ['26.0.0', true],
+  ['26.0.0', false],
+  ['26.1.0', true],
+  ['26.10.0', true],
+  ['27.0.0', true],
   ['30.1.0', true],
 ])('the set-up accepts Node.js %s: %s', async (version, isAccepted) => {
-  const refusal = { code: 1, stderr: expect.stringMatching(`26 or newer.*v${version}`) }
+  const refusal = { code: 1, stderr: expect.stringMatching(`26.1 or newer.*v${version}`) }
   const result = await runWith({ system: claiming(version) }, 'scripts/setup', 'packages')
   expect(result).toMatchObject(isAccepted ? { code: 0, stderr: '' } : refusal)
 })

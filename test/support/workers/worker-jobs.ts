@@ -2,7 +2,6 @@
 
 import { threadId } from 'node:worker_threads'
 import { serveJobs } from '../../../src/platform/event-loop/workers/serve-jobs.ts'
-import { withoutTermination } from '../../../src/platform/event-loop/workers/termination-guard.ts'
 import type { CallBack } from '../../../src/platform/event-loop/workers/worker-protocol.ts'
 
 const jobs = {
@@ -17,15 +16,6 @@ const jobs = {
   notCloneable: () => () => 0,
   ask: async (question: string, callBack: CallBack) => `the answer is ${await callBack(question)}`,
   exit: () => process.exit(3),
-  /** Calls back, waits until the first number is set, and counts the second up to a million. Then it never ends. */
-  countGuarded: (numbers: Int32Array, callBack: CallBack) => {
-    withoutTermination(() => {
-      void callBack('started')
-      Atomics.wait(numbers, 0, 0)
-      for (let count = 0; count < 1_000_000; count++) Atomics.add(numbers, 1, 1)
-    })
-    for (;;);
-  },
   /** Never ends. */
   loop: () => {
     for (;;);

@@ -3,9 +3,9 @@
 
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import Database from 'better-sqlite3'
 import type { App } from '../../../src/app/create-app.ts'
 import type { HistoryStore } from '../../../src/features/history/history-entry.ts'
+import { Database } from '../../../src/platform/storage/database.ts'
 import { openSqliteStorage } from '../../../src/platform/storage/sqlite/sqlite-storage.ts'
 import type { ListedGroup } from '../../support/crash/notification-checker.ts'
 import { ManualClock } from '../../support/manual-clock.ts'
@@ -103,7 +103,7 @@ export async function recoveredBySqlite(state: DiskState): Promise<DiskState> {
   const result = new Map<string, Buffer>()
   for (const name of readdirSync(scratch.path).filter((each) => each.endsWith('.db'))) {
     const database = new Database(join(scratch.path, name))
-    result.set(name, database.serialize())
+    result.set(name, Buffer.from(database.serialize()))
     database.close()
   }
   return result

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import Database from 'better-sqlite3'
+import { Database } from '../../../src/platform/storage/database.ts'
 import { dataFiles } from '../../../src/platform/storage/sqlite/data-files.ts'
 import { filesIn } from '../../support/corruption/storage-sample.ts'
 import { dataDirectory, serverCommand, startRouter } from '../../support/processes/alert-router.ts'

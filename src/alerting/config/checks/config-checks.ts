@@ -103,10 +103,9 @@ const slowChecks: readonly ConfigCheck[] = [checkRoutes, checkEscalations, check
 const slowFindings = new WeakMap<object, Map<ConfigCheck, Promise<readonly Finding[]>>>()
 
 function findOnce(check: ConfigCheck, checked: CheckedConfig): Promise<readonly Finding[]> {
-  const known = slowFindings.get(checked.decoded) ?? new Map<ConfigCheck, Promise<readonly Finding[]>>()
-  const findings = known.get(check) ?? Array.fromAsync(check(checked))
-  slowFindings.set(checked.decoded, known.set(check, findings))
-  return findings
+  return slowFindings
+    .getOrInsert(checked.decoded, new Map())
+    .getOrInsertComputed(check, () => Array.fromAsync(check(checked)))
 }
 
 /** Runs checks. Resolves with their findings as warnings, in the order of the checks. */

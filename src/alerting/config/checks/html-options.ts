@@ -58,8 +58,7 @@ function* htmlOptions({ decoded }: CheckedConfig): Generator<{ entry: EntryConfi
 }
 
 function mistakesIn(text: string, { config, complete, isBounded }: CheckedConfig): readonly Mistake[] {
-  const start = starts.get(complete) ?? new DocumentPosition()
-  starts.set(complete, start)
+  const start = starts.getOrInsertComputed(complete, () => new DocumentPosition())
   const budget = isBounded ? Budget.forMainThread() : Budget.forData(0)
   try {
     return findHtmlMistakes(config.templateSet.parseText(text), budget, start)

@@ -264,7 +264,7 @@ export class Fallbacks implements DeliveryLayer {
   #watch(notification: Notification, group: GroupHandle, { after }: Fallback): Undelivered {
     const { clock } = this.#options
     const now = clock.now()
-    const undelivered = this.#undelivered.get(group) ?? {
+    const undelivered = this.#undelivered.getOrInsertComputed(group, () => ({
       notification,
       since: Math.min(
         now,
@@ -274,8 +274,7 @@ export class Fallbacks implements DeliveryLayer {
       wasFiring: false,
       timer: undefined,
       checkAt: now,
-    }
-    this.#undelivered.set(group, undelivered)
+    }))
     if (undelivered.notification !== notification) {
       const before = firingIn(undelivered.notification)
       undelivered.wasFiring ||= before.size > 0
@@ -354,8 +353,11 @@ export class Fallbacks implements DeliveryLayer {
       return
     }
     const { receiver } = notification
-    const outage = this.#outages.get(receiver) ?? { since: clock.now(), fallback: fallback.receiver, groups: new Set() }
-    this.#outages.set(receiver, outage)
+    const outage = this.#outages.getOrInsertComputed(receiver, () => ({
+      since: clock.now(),
+      fallback: fallback.receiver,
+      groups: new Set(),
+    }))
     bus.assert(outage.fallback === fallback.receiver, 'an outage ends when a reload names another fallback')
     if (outage.groups.size === 0) bus.emit({ type: 'fallback started', receiver, fallback: fallback.receiver })
     outage.groups.add(group)

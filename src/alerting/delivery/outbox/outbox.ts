@@ -123,9 +123,8 @@ export class Outbox {
       bus.emit({ type: 'notice ended', groupKey })
     } else if (this.#receivers !== undefined) {
       const now = clock.now()
-      const schedule = this.#schedules.get(notice) ?? { dueAt, flushes: 0 }
+      const schedule = this.#schedules.getOrInsert(notice, { dueAt, flushes: 0 })
       if (digestOf !== undefined) schedule.dueAt = Math.min(schedule.dueAt, windowEnd(receiver, now) ?? now)
-      this.#schedules.set(notice, schedule)
       this.#flushAt(notice, schedule.dueAt)
     }
   }

@@ -145,10 +145,8 @@ export class QueuedNotices {
 
   #added(entry: QueuedEntry): QueuedNotice {
     const { envelope, alert } = entry
-    const notice = this.#notices.get(envelope.groupKey) ?? { envelope, entries: new Map() }
-    this.#notices.set(envelope.groupKey, notice)
-    if (envelope.digestOf !== undefined)
-      this.#digests.set(envelope.receiver, (this.#digests.get(envelope.receiver) ?? new Set()).add(notice))
+    const notice = this.#notices.getOrInsertComputed(envelope.groupKey, () => ({ envelope, entries: new Map() }))
+    if (envelope.digestOf !== undefined) this.#digests.getOrInsert(envelope.receiver, new Set()).add(notice)
     notice.entries.set(alert.labels.fingerprint, [...othersIn(notice, entry), entry])
     return notice
   }

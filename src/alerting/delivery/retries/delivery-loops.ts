@@ -95,8 +95,10 @@ export class DeliveryLoops implements DeliveryLayer {
     const senderFor = (receiver: string, integration: Integration): Sender => {
       const { name, index, service } = integration
       const { key = integration, limit = defaultLimit } = service ?? {}
-      const queue = queues.get(key) ?? this.#queues.get(key) ?? new ServiceQueue({ clock, random, limit })
-      queues.set(key, queue)
+      const queue = queues.getOrInsertComputed(
+        key,
+        () => this.#queues.get(key) ?? new ServiceQueue({ clock, random, limit }),
+      )
       return new Sender({ integration, ref: { receiver, name, index }, queue, clock, bus })
     }
     this.#senders = new Map(
@@ -292,8 +294,7 @@ export class DeliveryLoops implements DeliveryLayer {
     const known = this.#loops.get(group)?.find((loop) => isSameIntegration(loop.integration, integration))
     if (known !== undefined) return known
     const name = `${integration.receiver}/${integrationName(integration)}`
-    const backoffs = this.#backoffs.get(name) ?? new Set()
-    this.#backoffs.set(name, backoffs)
+    const backoffs = this.#backoffs.getOrInsertComputed(name, () => new Set())
     return this.#openLoop(group, integration, { turns: this.#options.turns, backoffs })
   }
 

@@ -45,7 +45,7 @@ export function readCookies(externalURL: string, header = ''): ReadonlyMap<strin
   for (const cookie of header.split('; ', maxCookies)) {
     if (!cookie.startsWith(prefix) || cookie.length > maxCookieSize) continue
     const [name = '', value = ''] = cookie.slice(prefix.length).split('=', 2)
-    if (!cookies.has(name)) cookies.set(name, value)
+    cookies.getOrInsert(name, value)
   }
   return cookies
 }

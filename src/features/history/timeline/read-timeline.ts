@@ -1,6 +1,5 @@
 // Makes the timeline of a period from the database, in one pass. It runs in the history's thread, and returns little.
 
-import type Database from 'better-sqlite3'
 import { isoTime } from '../../../api/tocsin/iso-time.ts'
 import { summarizeNames } from '../../../model/labels/name-summary.ts'
 import { Matcher, matchAll } from '../../../model/matchers/matcher.ts'
@@ -8,6 +7,7 @@ import { parseMatcher } from '../../../model/matchers/matcher-parser.ts'
 import { oneLine } from '../../../model/message/shorten.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
+import type { Database } from '../../../platform/storage/database.ts'
 import { alertReader, type CountedAlert } from '../alert-reader.ts'
 import { type HistorySummaryQuery, maxEntrySpan, type RecordedDetails, type TimelineQuery } from '../history-entry.ts'
 import { namesLabels, receiverCondition } from '../search-history.ts'
@@ -41,11 +41,7 @@ interface Row extends Omit<TimelineEntry, 'alerts' | 'isFilteredOut' | 'details'
 }
 
 /** Reads the database of a HistoryDatabase. */
-export function readTimeline(
-  database: Database.Database,
-  query: TimelineQuery,
-  clock: Pick<Clock, 'now'>,
-): WireTimeline {
+export function readTimeline(database: Database, query: TimelineQuery, clock: Pick<Clock, 'now'>): WireTimeline {
   const deadline = clock.now() + maxTime
   const matchers = (query.matchers ?? []).map(({ type, name, value }) => new Matcher(type, name, value))
   const alertOf = alertReader(database, matchers)
@@ -74,13 +70,13 @@ export function readTimeline(
   }
 }
 
-function rowsOf(database: Database.Database, { from, to, receiver, mayBeRota }: HistorySummaryQuery): Iterable<Row> {
+function rowsOf(database: Database, { from, to, receiver, mayBeRota }: HistorySummaryQuery): Iterable<Row> {
   const among = (kinds: readonly string[]): string => `e.kind IN (${kinds.map((kind) => `'${kind}'`)})`
   const { sql = 'TRUE', values = [] } = receiver === undefined ? {} : receiverCondition(receiver, mayBeRota)
   return database
     .prepare<(string | number)[], Row>(
       `SELECT e.at, e.until, e.times, e.kind, ifnull(g.text, '') AS groupKey, ifnull(e.receiver, '') AS receiver,
-        ifnull(e.integration, '') AS integration, iif(e.kind <> 'alert firing', e.details) AS details,
+        ifnull(e.integration, '') AS integration, iif(e.kind <> 'alert firing', e.details, NULL) AS details,
         (SELECT group_concat(alert) FROM entry_alerts WHERE entry = e.id) AS alerts
       FROM entries e INDEXED BY entries_by_time LEFT JOIN group_keys g ON g.id = e.group_key
       WHERE e.at BETWEEN ? AND ? AND e.until >= ? AND ${among(timelineKinds)}

@@ -158,8 +158,7 @@ export class TimelineEvents {
       ...(failed === undefined ? path.rota && { rota: path.rota.name } : { fallbackFor: failed }),
     }
     const key = `sent\n${receiver}\n${path.step?.from}\n${failed}\n${path.rota?.name}`
-    const receipts: Receipts = this.#receipts.get(key) ?? new Map()
-    this.#receipts.set(key, receipts)
+    const receipts = this.#receipts.getOrInsertComputed(key, () => new Map())
     const isNew = (alert: CountedAlert): boolean => (receipts.get(alert)?.at ?? -1) < (this.firing.get(alert) ?? 0)
     const added = details.reason?.endsWith(' ended') ? firing : firing.filter(isNew)
     // A reminder or a resolution belongs to the event that has announced its alerts, however long ago that was.

@@ -25,11 +25,8 @@ export class LabelRows {
     const name = labels.get(alertNameLabel)
     // The summary of a digest for several teams is no alert without a team.
     if (value === '' && name === digestName) return []
-    const rows = this.#byValue.get(value) ?? { total: new Counts(), byName: new Map<string, Counts>() }
-    const ofName = rows.byName.get(name) ?? new Counts()
-    this.#byValue.set(value, rows)
-    rows.byName.set(name, ofName)
-    return [rows.total, ofName]
+    const rows = this.#byValue.getOrInsertComputed(value, () => ({ total: new Counts(), byName: new Map() }))
+    return [rows.total, rows.byName.getOrInsertComputed(name, () => new Counts())]
   }
 
   /** @param limit the maximum length of each list */

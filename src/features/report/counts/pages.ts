@@ -161,9 +161,11 @@ export class Pages {
   }
 
   #known({ fingerprint }: LabelSet): KnownAlert {
-    const known = this.#alerts.get(fingerprint) ?? { recipients: [], reachedSteps: [], acknowledgedUntil: 0 }
-    this.#alerts.set(fingerprint, known)
-    return known
+    return this.#alerts.getOrInsertComputed(fingerprint, () => ({
+      recipients: [],
+      reachedSteps: [],
+      acknowledgedUntil: 0,
+    }))
   }
 
   #release(known: KnownAlert, isOver: (recipient: Recipient) => boolean): void {

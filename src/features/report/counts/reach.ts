@@ -37,13 +37,12 @@ export class Reach {
     if (this.#seen.has(labels)) return
     this.#seen.add(labels)
     const name = labels.get('alertname')
-    const ties: Ties = this.#byName.get(name) ?? {
+    const ties = this.#byName.getOrInsertComputed(name, () => ({
       routes: new Set(),
       shares: new Set(),
       inhibits: new Set(),
       inhibitedBy: new Set(),
-    }
-    this.#byName.set(name, ties)
+    }))
     for (const route of matchRoutes(this.#config.route, labels)) {
       ties.routes.add(route)
       if (this.#limited.has(route.receiver)) ties.shares.add(`limit ${route.receiver}`)

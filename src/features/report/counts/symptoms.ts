@@ -61,10 +61,9 @@ class Cases {
 
   add(at: Instant, labels: LabelSet, notifications = 1): void {
     this.count++
-    const culprit = this.#byAlert.get(labels.fingerprint) ?? { labels, cases: 0, notifications: 0 }
+    const culprit = this.#byAlert.getOrInsert(labels.fingerprint, { labels, cases: 0, notifications: 0 })
     culprit.cases++
     culprit.notifications += notifications
-    this.#byAlert.set(labels.fingerprint, culprit)
     if (at - this.#lastOccasion < this.#apart) return
     this.#occasions++
     this.#lastOccasion = at

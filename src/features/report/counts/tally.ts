@@ -271,23 +271,17 @@ export class Tally implements ActivityListener {
   #alert(labels: LabelSet): AlertRow {
     const { from, to, historyStart } = this.#options
     const name = labels.get(alertNameLabel)
-    const known = this.alerts.get(name)
-    if (known !== undefined) return known
-    const row = {
+    return this.alerts.getOrInsertComputed(name, () => ({
       counts: new Counts(),
       strip: new Strip(this.#options),
       symptoms: new Symptoms({ from: Math.max(from, historyStart), to }),
       receivers: new Set<string>(),
       missed: new Set<string>(),
-    }
-    this.alerts.set(name, row)
-    return row
+    }))
   }
 
   #receiver(name: string): Counts {
-    const row = this.receivers.get(name) ?? new Counts()
-    this.receivers.set(name, row)
-    return row
+    return this.receivers.getOrInsertComputed(name, () => new Counts())
   }
 }
 

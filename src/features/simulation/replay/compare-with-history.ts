@@ -101,8 +101,7 @@ function alertsOnlyIn(notifications: Notifications, others: Notifications): Wire
   const found = new Map<LabelSet, { readonly at: Instant; readonly receivers: Set<string> }>()
   for (const { at, receiver, firing } of notifications) {
     for (const { labels } of firing.filter((episode) => !elsewhere.has(episode))) {
-      const alert = found.get(labels) ?? { at, receivers: new Set() }
-      found.set(labels, alert)
+      const alert = found.getOrInsertComputed(labels, () => ({ at, receivers: new Set() }))
       alert.receivers.add(receiver)
     }
   }
@@ -140,6 +139,6 @@ function reroutedAlerts(
 function receiversOf(notifications: Notifications): ReadonlyMap<Episode, ReadonlySet<string>> {
   const found = new Map<Episode, Set<string>>()
   for (const { receiver, firing } of notifications)
-    for (const episode of firing) found.set(episode, (found.get(episode) ?? new Set<string>()).add(receiver))
+    for (const episode of firing) found.getOrInsert(episode, new Set()).add(receiver)
   return found
 }

@@ -57,20 +57,6 @@ describe('a job', () => {
 })
 
 describe('a thread', () => {
-  test('is terminated only after work that must not be interrupted', async () => {
-    const pool = openPool()
-    const numbers = new Int32Array(new SharedArrayBuffer(8))
-    const started = Promise.withResolvers<void>()
-    const job = pool.run('countGuarded', numbers, { onCall: async () => started.resolve() })
-    await started.promise
-    const closed = pool[Symbol.asyncDispose]()
-    await expect(job).rejects.toThrow(WorkerEndedError)
-    Atomics.store(numbers, 0, 1)
-    Atomics.notify(numbers, 0)
-    await closed
-    expect(numbers[1]).toBe(1_000_000)
-  })
-
   test('is used again, and ends when it was idle for long', async () => {
     await using pool = openPool({ idleTime: 1000 })
     const first = await pool.run('thread', undefined)

@@ -8,7 +8,6 @@ import { type Duration, minute, second } from '../../../model/time/instant.ts'
 import { forwardBugReport, reportIfBug } from '../../bug-reports.ts'
 import { type Clock, processCpuTime, type Timer } from '../clock.ts'
 import { FairQueue, type QueueKey } from '../fair-queue.ts'
-import { createGuard, type TerminationGuard, terminateWhenSafe } from './termination-guard.ts'
 import { type CallBack, cloneableError, type FromWorker, type Jobs, type ToWorker } from './worker-protocol.ts'
 
 /** A thread that has not finished its job after this time is taken to hang, unless the job has a limit of its own. */
@@ -97,7 +96,6 @@ interface Task {
 /** A thread and the task that it is running. */
 interface Thread {
   readonly worker: PoolWorker
-  readonly guard: TerminationGuard
   task?: Task | undefined
   /**
    * The timer that terminates the thread. It fires after `maxTime` while a task is running, and otherwise after
@@ -200,14 +198,10 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
 
   #startThread(): Thread {
     const { file, maxHeap, startWorker } = this.#options
-    const guard = createGuard()
     const worker: PoolWorker =
       startWorker?.(file) ??
-      new Worker(file, {
-        workerData: { guard },
-        resourceLimits: maxHeap === undefined ? {} : { maxOldGenerationSizeMb: maxHeap },
-      })
-    const thread: Thread = { worker, guard }
+      new Worker(file, { resourceLimits: maxHeap === undefined ? {} : { maxOldGenerationSizeMb: maxHeap } })
+    const thread: Thread = { worker }
     this.#threads.add(thread)
     worker.on('message', (message: FromWorker) => this.#receive(thread, message))
     worker.on('error', (error: NodeJS.ErrnoException) => {
@@ -317,6 +311,6 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
     thread.timer?.cancel()
     thread.task?.reject(error)
     this.#assign()
-    await terminateWhenSafe(thread.guard, () => thread.worker.terminate())
+    await thread.worker.terminate()
   }
 }

@@ -94,9 +94,7 @@ export class HostResolver {
     if (local !== undefined) return local
     if (/(?:^|\.)localhost\.?$/.test(name)) return loopback
 
-    const pending = this.#pending.get(name) ?? this.#query(name).finally(() => this.#pending.delete(name))
-    this.#pending.set(name, pending)
-    return pending
+    return this.#pending.getOrInsertComputed(name, () => this.#query(name).finally(() => this.#pending.delete(name)))
   }
 
   async #query(host: string): Promise<readonly HostAddress[]> {

@@ -92,11 +92,10 @@ export class HttpNetwork implements Network {
   }
 
   async accessToken(grant: OAuth2Grant, { owner, signal, refused }: AccessTokenOptions): Promise<string> {
-    const shared = this.#tokenSources.get(grant) ?? {
+    const shared = this.#tokenSources.getOrInsertComputed(grant, () => ({
       source: this.#createTokenSource(grant, xoauth2Names),
       owners: new Set(),
-    }
-    this.#tokenSources.set(grant, shared)
+    }))
     shared.owners.add(owner)
     const token = await shared.source.token(signal, refused).catch((error) => {
       throw signal.aborted ? abortError(signal, tokenStep(xoauth2Names)) : error
@@ -125,16 +124,16 @@ export class HttpNetwork implements Network {
   }
 
   #clientOf(owner: object, http: HttpClientConfig): HttpClient {
-    const existing = this.#clients.get(owner)
-    if (existing !== undefined) return existing
-    const client = new HttpClient({
-      http,
-      agents: this.#createAgentPool(http, { http2: http.enableHttp2, names: this.#names }),
-      tokens: http.oauth2 && this.#createTokenSource(http.oauth2, oauth2Names(this.#names)),
-      userAgent: this.#userAgent,
-    })
-    this.#clients.set(owner, client)
-    return client
+    return this.#clients.getOrInsertComputed(
+      owner,
+      () =>
+        new HttpClient({
+          http,
+          agents: this.#createAgentPool(http, { http2: http.enableHttp2, names: this.#names }),
+          tokens: http.oauth2 && this.#createTokenSource(http.oauth2, oauth2Names(this.#names)),
+          userAgent: this.#userAgent,
+        }),
+    )
   }
 
   /**

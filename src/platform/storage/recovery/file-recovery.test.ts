@@ -1,10 +1,10 @@
 // Some kinds of damage by name. test/support/corruption/corruption-run.ts tries thousands of others.
 
 import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import Database from 'better-sqlite3'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { NoteDirectory, note } from '../../../../test/support/storage/note-directory.ts'
 import { EventBus } from '../../../model/events/event-bus.ts'
+import { Database } from '../database.ts'
 import { dataFiles } from '../sqlite/data-files.ts'
 import type { Durability } from '../storage.ts'
 

@@ -60,8 +60,7 @@ function rowsInWal({ pageSize = 0, frames }: WalFile): SalvagedRows {
 export function newestRows(finds: readonly RowsByTable[]): RowsByTable {
   const tables = new Map<string, Map<string, StoredRow>>()
   for (const [table, rows] of finds.flatMap((found) => [...found])) {
-    const newest = tables.get(table) ?? new Map<string, StoredRow>()
-    tables.set(table, newest)
+    const newest = tables.getOrInsertComputed(table, () => new Map())
     for (const row of rows) if ((newest.get(row.key)?.updatedAt ?? -Infinity) < row.updatedAt) newest.set(row.key, row)
   }
   return new Map([...tables].map(([table, rows]) => [table, [...rows.values()]]))
@@ -167,8 +166,7 @@ function collectRows(page: number, { pages, found, isCertain }: Collection): voi
     const stored = record && storedRowIn(record.values)
     if (record === undefined || stored === undefined) continue
     const { table, row } = stored
-    const rows = found.get(table) ?? new Map<string, FoundRow>()
-    found.set(table, rows)
+    const rows = found.getOrInsertComputed(table, () => new Map())
     const candidate = { row, rowid: record.rowid, isCertain }
     if (replaces(candidate, rows.get(row.key))) rows.set(row.key, candidate)
   }

@@ -2,9 +2,9 @@
 
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import Database from 'better-sqlite3'
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { Clock } from '../../event-loop/clock.ts'
+import { Database } from '../database.ts'
 import { assertSoundHeaders, isRegularFile } from '../recovery/file-headers.ts'
 import { quarantineFile } from '../recovery/quarantine-file.ts'
 import { renameDurably } from '../recovery/rename-durably.ts'
@@ -83,7 +83,7 @@ function mayHaveRows(path: string): boolean {
  * @throws StorageError
  */
 function whileLocked<T>(path: string, timeout: number, use: (damage: string | undefined) => T): T {
-  let database: Database.Database | undefined
+  let database: Database | undefined
   let damage: string | undefined
   try {
     try {

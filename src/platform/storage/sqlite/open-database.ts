@@ -1,7 +1,7 @@
 // Opens one database file: checks it, migrates it, and locks it for this process. A damaged file is quarantined, and a
 // new file replaces it.
 
-import Database from 'better-sqlite3'
+import { Database } from '../database.ts'
 import { restrictDatabase } from '../file-modes.ts'
 import type { FileRecovery } from '../recovery/file-recovery.ts'
 import { StorageError } from '../storage-error.ts'
@@ -27,14 +27,14 @@ export interface OpenOptions {
    * Called with the opened database to create its tables. An error in this function is handled like any other error
    * while opening the file.
    */
-  readonly prepare: (database: Database.Database) => void
+  readonly prepare: (database: Database) => void
 }
 
 /**
  * Opens or creates the database file.
  * @throws StorageError
  */
-export function openDatabase(options: OpenOptions): Database.Database {
+export function openDatabase(options: OpenOptions): Database {
   options.recovery.resume(options.path)
   const database = tryOpen(options) ?? tryOpen(options)
   if (database === undefined) throw new StorageError('corrupt', `${options.path} is damaged as soon as it is created`)
@@ -42,9 +42,9 @@ export function openDatabase(options: OpenOptions): Database.Database {
 }
 
 /** Returns undefined when the file was damaged. The file is then quarantined, and the next call creates a new one. */
-function tryOpen(options: OpenOptions): Database.Database | undefined {
+function tryOpen(options: OpenOptions): Database | undefined {
   const { path, recovery, lockTimeout } = options
-  let database: Database.Database | undefined
+  let database: Database | undefined
   try {
     recovery.checkHeaders(path)
     restrictDatabase(path)
@@ -65,14 +65,14 @@ function tryOpen(options: OpenOptions): Database.Database | undefined {
   }
 }
 
-function configure(database: Database.Database, { path, file, isSynced, recovery, prepare }: OpenOptions): void {
+function configure(database: Database, { path, file, isSynced, recovery, prepare }: OpenOptions): void {
   // This setting only affects a new file. An existing file keeps its page size.
   database.pragma(`page_size = ${file.pageSize}`)
   // The exclusive lock keeps a second process out. With this lock, SQLite also needs no shared memory, which
   // network disks do not support.
   database.pragma('locking_mode = EXCLUSIVE')
   database.pragma('journal_mode = WAL')
-  // Rows are read only at the start, so 1 MiB of cached pages is enough. The default is 16 MiB.
+  // Rows are read only at the start, so 1 MiB of cached pages is enough.
   database.pragma('cache_size = -1024')
   database.pragma(`wal_autocheckpoint = ${maxWalSize / file.pageSize}`)
   database.pragma(`synchronous = ${isSynced ? 'FULL' : 'NORMAL'}`)

@@ -4,7 +4,7 @@
 import { randomUUID } from 'node:crypto'
 import { rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import Database from 'better-sqlite3'
+import { Database } from '../database.ts'
 import { StorageError, storageErrorOf } from '../storage-error.ts'
 
 /** Like `storageErrorOf`, for an error while `path` was opened. */
@@ -20,7 +20,7 @@ export function openingErrorOf(thrown: unknown, path: string): StorageError {
 /** Tries to lock a new file, which no other process can have locked. */
 function refusesLocks(directory: string): boolean {
   const path = join(directory, `.lock-test-${randomUUID()}`)
-  let database: Database.Database | undefined
+  let database: Database | undefined
   try {
     database = new Database(path, { timeout: 0 })
     // An SMB volume grants the lock for reading, but not that for writing.

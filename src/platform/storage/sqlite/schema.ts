@@ -1,7 +1,7 @@
 // The schema of the database files, the check that a file belongs to Tocsin, and the migration of files from older
 // versions.
 
-import type Database from 'better-sqlite3'
+import type { Database } from '../database.ts'
 import { newerFormatError, StorageError } from '../storage-error.ts'
 import type { DataFile } from './data-files.ts'
 import { checksumOf, type StoredRow } from './stored-row.ts'
@@ -29,7 +29,7 @@ function tableSql(name: string, checksumColumn = 'checksum'): string {
  * The step at index n migrates a file from schema version n to n + 1. Existing steps must not be changed or removed,
  * and no step may lose a row.
  */
-const migrations: readonly ((database: Database.Database) => void)[] = [
+const migrations: readonly ((database: Database) => void)[] = [
   (database) => database.exec(quarantineTable.replace('quarantine', 'set_aside')),
   (database) => {
     for (const name of tableNames(database)) if (name !== 'set_aside') addChecksums(database, name)
@@ -61,11 +61,11 @@ function applicationId({ mark }: DataFile, version: number): number {
  * Checks that a file is intact and belongs to this program. Reads the whole file, which also locks it for this process.
  * @throws StorageError when the file is damaged, is not the expected data file, or was written by a newer version
  */
-export function checkDatabase(database: Database.Database, path: string, file: DataFile): void {
-  const found = String(database.pragma('integrity_check(1)', { simple: true }))
+export function checkDatabase(database: Database, path: string, file: DataFile): void {
+  const found = String(database.pragma('integrity_check(1)'))
   if (found !== 'ok') throw new StorageError('corrupt', `${path} is damaged: ${found}`)
   const version = versionOf(database)
-  const id = Number(database.pragma('application_id', { simple: true }))
+  const id = Number(database.pragma('application_id'))
   // A new file has no application_id, and neither has a file of schema version 1.
   if (id === 0 && (version === 1 || tableNames(database).length === 0)) return
   if (id !== applicationId(file, version)) {
@@ -79,7 +79,7 @@ export function checkDatabase(database: Database.Database, path: string, file: D
   if (version === currentVersion) checkTables(database, path)
 }
 
-function checkTables(database: Database.Database, path: string): void {
+function checkTables(database: Database, path: string): void {
   const select = "SELECT name, sql FROM sqlite_master WHERE type = 'table'"
   for (const { name, sql } of database.prepare<[], { name: string; sql: string }>(select).iterate()) {
     if (sql === (name === 'quarantine' ? quarantineTable : tableSql(name))) continue
@@ -88,36 +88,34 @@ function checkTables(database: Database.Database, path: string): void {
 }
 
 /** Migrates a file to the current schema version. */
-export function migrate(database: Database.Database, file: DataFile): void {
-  database
-    .transaction(() => {
-      const version = versionOf(database)
-      if (version === currentVersion) return
-      for (const step of migrations.slice(version)) step(database)
-      database.pragma(`user_version = ${currentVersion}`)
-      database.pragma(`application_id = ${applicationId(file, currentVersion)}`)
-    })
-    .immediate()
+export function migrate(database: Database, file: DataFile): void {
+  database.transaction(() => {
+    const version = versionOf(database)
+    if (version === currentVersion) return
+    for (const step of migrations.slice(version)) step(database)
+    database.pragma(`user_version = ${currentVersion}`)
+    database.pragma(`application_id = ${applicationId(file, currentVersion)}`)
+  })
 }
 
 /** Creates the table with this name if it does not exist. */
-export function createTable(database: Database.Database, name: string): void {
+export function createTable(database: Database, name: string): void {
   if (!hasTable(database, name)) database.exec(tableSql(name))
 }
 
-export function hasTable(database: Database.Database, name: string): boolean {
+export function hasTable(database: Database, name: string): boolean {
   return tableNames(database).includes(name)
 }
 
-function tableNames(database: Database.Database): readonly string[] {
+function tableNames(database: Database): readonly string[] {
   return database.prepare<[], string>("SELECT name FROM sqlite_master WHERE type = 'table'").pluck().all()
 }
 
-function versionOf(database: Database.Database): number {
-  return Number(database.pragma('user_version', { simple: true }))
+function versionOf(database: Database): number {
+  return Number(database.pragma('user_version'))
 }
 
-function addChecksums(database: Database.Database, name: string): void {
+function addChecksums(database: Database, name: string): void {
   const select = `SELECT key, updated_at AS updatedAt, expires_at AS expiresAt, value FROM ${name} ORDER BY rowid`
   const rows = database.prepare<[], StoredRow>(select).all()
   database.exec(`DROP TABLE ${name}; ${tableSql(name, 'seal')}`)

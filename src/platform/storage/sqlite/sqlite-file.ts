@@ -4,9 +4,9 @@
 import { closeSync, fdatasync, openSync, realpathSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
-import type Database from 'better-sqlite3'
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { Clock } from '../../event-loop/clock.ts'
+import type { Database, SqlValue, Statement } from '../database.ts'
 import type { FileRecovery } from '../recovery/file-recovery.ts'
 import { quarantineFile } from '../recovery/quarantine-file.ts'
 import { deleteOldQuarantinedFiles } from '../recovery/quarantined-files.ts'
@@ -37,7 +37,7 @@ export interface SqliteFileOptions {
 }
 
 interface Connection {
-  readonly database: Database.Database
+  readonly database: Database
   readonly inode: number
   /** Writes changes in one transaction. */
   readonly commit: (changes: readonly Change[]) => void
@@ -170,7 +170,7 @@ export class SqliteFile {
         insert.run(table, row.key, row.value, reason, at)
         remove.run(row.key)
       }
-    })()
+    })
   }
 
   /**
@@ -271,7 +271,7 @@ export class SqliteFile {
 
   #connect(lockTimeout: number): Connection {
     openDirectory(dirname(this.path))
-    const prepare = (database: Database.Database): void => {
+    const prepare = (database: Database): void => {
       for (const name of this.#tables) this.#prepareTable(database, name)
     }
     const database = openDatabase({ ...this.#options, lockTimeout, prepare })
@@ -300,7 +300,7 @@ export class SqliteFile {
     }
   }
 
-  #prepareTable(database: Database.Database, name: string): void {
+  #prepareTable(database: Database, name: string): void {
     const { recovery } = this.#options
     createTable(database, name)
     const recovered = recovery.rowsOf(name)
@@ -308,7 +308,7 @@ export class SqliteFile {
     database.transaction(() => {
       const upsert = database.prepare(`${upsertInto(name)} WHERE excluded.updated_at > updated_at`)
       for (const row of recovered) upsert.run(...columnsOf(name, row))
-    })()
+    })
     // The rows must be on disk before `restored` removes the marks of the quarantined files. A commit may not wait for
     // the disk, but a checkpoint does.
     database.pragma('wal_checkpoint(PASSIVE)')
@@ -324,19 +324,19 @@ export class SqliteFile {
 }
 
 /** Returns a function that writes changes in one transaction. It prepares the statements of each table once. */
-function prepareCommit(database: Database.Database): Connection['commit'] {
-  const byTable = new Map<string, Readonly<Record<'upsert' | 'remove', Database.Statement<unknown[]>>>>()
-  return database.transaction((changes: readonly Change[]) => {
-    for (const { table, key, row } of changes) {
-      const statements = byTable.get(table) ?? {
-        upsert: database.prepare(upsertInto(table)),
-        remove: database.prepare(`DELETE FROM ${table} WHERE key = ?`),
+function prepareCommit(database: Database): Connection['commit'] {
+  const byTable = new Map<string, Readonly<Record<'upsert' | 'remove', Statement>>>()
+  return (changes) =>
+    database.transaction(() => {
+      for (const { table, key, row } of changes) {
+        const statements = byTable.getOrInsertComputed(table, () => ({
+          upsert: database.prepare(upsertInto(table)),
+          remove: database.prepare(`DELETE FROM ${table} WHERE key = ?`),
+        }))
+        if (row === undefined) statements.remove.run(key)
+        else statements.upsert.run(...columnsOf(table, row))
       }
-      byTable.set(table, statements)
-      if (row === undefined) statements.remove.run(key)
-      else statements.upsert.run(...columnsOf(table, row))
-    }
-  })
+    })
 }
 
 /**
@@ -349,7 +349,7 @@ function upsertInto(table: string): string {
       updated_at = excluded.updated_at, expires_at = excluded.expires_at, value = excluded.value, checksum = excluded.checksum`
 }
 
-function columnsOf(table: string, row: StoredRow): readonly unknown[] {
+function columnsOf(table: string, row: StoredRow): readonly SqlValue[] {
   return [row.key, row.updatedAt, row.expiresAt, row.value, checksumOf(table, row)]
 }
 

@@ -12,12 +12,12 @@ import {
 import { open } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { promisify } from 'node:util'
-import Database from 'better-sqlite3'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { bulk } from '../../../../test/support/bulk.ts'
 import { becomeOrdinaryUser } from '../../../../test/support/processes/ordinary-user.ts'
 import { type Note, NoteDirectory, note, noteOptions } from '../../../../test/support/storage/note-directory.ts'
 import { startStorageProcess } from '../../../../test/support/storage/storage-process.ts'
+import { Database } from '../database.ts'
 import { SqliteFile } from './sqlite-file.ts'
 
 let directory: NoteDirectory
@@ -55,7 +55,7 @@ describe('SQLite storage', () => {
     await directory.notes(storage).put([note('a', text)])
     expect((await storage.copy?.('power loss'))?.[18]).toBe(2)
     const { serialize } = Database.prototype
-    using _failing = vi.spyOn(Database.prototype, 'serialize').mockImplementation(function (this: Database.Database) {
+    using _failing = vi.spyOn(Database.prototype, 'serialize').mockImplementation(function (this: Database) {
       const copy = serialize.call(this)
       return copy.fill(0, copy.length - 4096)
     })
@@ -90,13 +90,13 @@ describe('fsync', () => {
     await using storage = await directory.open({ sync })
     await storage.table<Note>('lasting', noteOptions).put([note('a')])
     await storage.table<Note>('changing', { ...noteOptions, survives: 'process crash' }).put([note('a')])
-    const connections = new Set(pragma.mock.contexts as Database.Database[])
+    const connections = new Set(pragma.mock.contexts as Database[])
     pragma.mockRestore()
     expect(synced).toHaveBeenCalledOnce()
     synced.mockRestore()
     const inForce = [...connections]
-      .filter(({ open }) => open)
-      .map((each) => [basename(each.name), each.pragma('synchronous', { simple: true })])
+      .filter(({ isOpen }) => isOpen)
+      .map((each) => [basename(each.path), each.pragma('synchronous')])
     expect(Object.fromEntries(inForce)).toEqual(expected)
     expect(readdirSync(directory.path).sort()).toEqual([
       'alerts.db',

@@ -2,12 +2,12 @@
 
 import { execFileSync } from 'node:child_process'
 import { chmodSync, lstatSync, readdirSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
-import Database from 'better-sqlite3'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { startProcess } from '../../../../test/support/processes/child-process.ts'
 import { becomeOrdinaryUser } from '../../../../test/support/processes/ordinary-user.ts'
 import { type Note, NoteDirectory, note } from '../../../../test/support/storage/note-directory.ts'
 import { mountSmallDisk } from '../../../../test/support/storage/small-disk.ts'
+import { Database } from '../database.ts'
 
 const quarantined = 'silences.db.corrupt-2026-01-02T030405006Z'
 

@@ -19,13 +19,8 @@ interface Context extends Bindings {
 /** Returns a function that compiles each template at its first use, and remembers the result. */
 export function templateCompiler(options: Omit<Context, 'scope'>): (tree: Tree) => Perform {
   const compiled = new WeakMap<Tree, Perform>()
-  return (tree) => {
-    const known = compiled.get(tree)
-    if (known !== undefined) return known
-    const perform = compileSequence(tree.body, { ...options, scope: new Scope() })
-    compiled.set(tree, perform)
-    return perform
-  }
+  return (tree) =>
+    compiled.getOrInsertComputed(tree, () => compileSequence(tree.body, { ...options, scope: new Scope() }))
 }
 
 function compileSequence(statements: readonly Statement[], context: Context): Perform {

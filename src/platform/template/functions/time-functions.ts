@@ -13,13 +13,7 @@ import { humanizeDuration } from './humanize-duration.ts'
 /** Returns the functions, which share a cache of time zones. Loading a time zone takes a millisecond. */
 export function timeFunctions(): Readonly<Record<string, GoFunction>> {
   const zones = new Map<string, Zone>()
-  const zone = (name: string): Zone => {
-    const known = zones.get(name)
-    if (known !== undefined) return known
-    const loaded = Zone.load(name)
-    zones.set(name, loaded)
-    return loaded
-  }
+  const zone = (name: string): Zone => zones.getOrInsertComputed(name, () => Zone.load(name))
   const layoutAndText = [stringType, stringType]
   return {
     date: {

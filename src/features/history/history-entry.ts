@@ -224,11 +224,16 @@ export interface ScannedColumns {
   readonly group: readonly (number | null)[]
   readonly receiver: readonly (string | null)[]
   readonly integration: readonly (string | null)[]
-  /** Of a notification: see `RecordedDetails.ended`. */
-  readonly ended: readonly (readonly Fingerprint[] | null)[]
-  /** Of a notification: its new alerts, or true if all firing ones are. Null if the entry does not say. */
-  readonly added: readonly (readonly Fingerprint[] | true | null)[]
-  readonly laterSteps: readonly (readonly string[] | null)[]
+  /** Of a notification: these fields of its `RecordedDetails`. */
+  readonly notification: readonly (
+    | readonly [
+        ended: readonly Fingerprint[] | null,
+        added: readonly Fingerprint[] | null,
+        reason: string | null,
+        laterSteps: readonly string[] | null,
+      ]
+    | null
+  )[]
   /**
    * As JSON. Only of entries without alerts and without a group, of acknowledgements, and of alerts whose receiver has
    * no integrations.

@@ -20,8 +20,9 @@ const inPage = '(e.at, e.id) > (:fromAt, :fromId) AND (e.at, e.id) <= (:toAt, :t
 const hasDetails = `alert_count = 0 AND group_key IS NULL OR kind = 'alert acknowledged'
   OR kind = 'alerts suppressed' AND details ->> 'reason' IS '${noIntegrations}'`
 
-const added = `ifnull(details -> 'added', CASE details ->> 'reason'
-  WHEN 'first notification' THEN 'true' WHEN 'repeat interval elapsed' THEN '[]' WHEN 'some alerts resolved' THEN '[]' END)`
+/** One call for all fields, whose result is JSON already: each further call would parse the details again. */
+const notification = `iif(kind IN ('notification sent', 'notification held'),
+  json_extract(details, '$.ended', '$.added', '$.reason', '$.laterSteps'), NULL)`
 
 /** Returns the next entries after a position. A page may be empty although more follow. */
 export function scanHistory(database: Database, { kinds, after, to }: HistoryScan): ScannedPage {
@@ -37,9 +38,7 @@ export function scanHistory(database: Database, { kinds, after, to }: HistorySca
       ',"group":', json_group_array(group_key),
       ',"receiver":', json_group_array(receiver),
       ',"integration":', json_group_array(integration),
-      ',"ended":', json_group_array(json(iif(kind IN ('notification sent', 'notification held'), details -> 'ended', NULL))),
-      ',"added":', json_group_array(json(iif(kind = 'notification sent', ${added}, NULL))),
-      ',"laterSteps":', json_group_array(json(iif(kind IN ('notification sent', 'notification held'), details -> 'laterSteps', NULL))),
+      ',"notification":[', group_concat(ifnull(${notification}, 'null')), ']',
       ',"details":', json_group_array(iif(${hasDetails}, details, NULL)), '}')
     FROM ${entries} LEFT JOIN entry_alerts sole ON sole.entry = iif(alert_count = 1, e.id, NULL)
     WHERE ${inPage} AND kind IN (${kinds.map(() => '?')})`)

@@ -169,6 +169,7 @@ export class Pages {
   }
 
   #release(known: KnownAlert, isOver: (recipient: Recipient) => boolean): void {
+    if (!known.recipients.some(isOver)) return
     for (const { page } of known.recipients.filter(isOver)) this.#decide(page)
     known.recipients = known.recipients.filter((recipient) => !isOver(recipient))
   }

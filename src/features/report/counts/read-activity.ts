@@ -189,7 +189,7 @@ export async function readActivity(
   function notify(entry: ScannedEntry): void {
     const { at, alerts, receiver, integration, groupKey } = entry
     const isSelected = selects(entry)
-    const message = { at, receiver, path: pathOfKey(groupKey), laterSteps: entry.laterSteps, isSelected }
+    const message = { at, receiver, integration, path: pathOfKey(groupKey), laterSteps: entry.laterSteps, isSelected }
     // A digest has a key of its own, under which everything is new.
     const recorded = message.path.kind === 'group' ? entry.added : undefined
     const isNew = recorded && (({ fingerprint }: LabelSet): boolean => recorded === true || recorded.has(fingerprint))
@@ -215,7 +215,7 @@ export async function readActivity(
       firing.push(labels)
       targets.push(target)
     }
-    pages.sent({ ...message, integration }, firing, isNew)
+    pages.sent(message, firing, isNew)
     // The entry has a reason only if this instance of the cluster has sent the notification.
     const isRepeat = added.length + ended.length === 0
     for (const target of isInPeriod(at) ? targets : []) {

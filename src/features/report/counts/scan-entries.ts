@@ -21,12 +21,25 @@ export interface ScannedEntry {
   readonly integration: string
   /** Of a notification: the fingerprints of its resolved alerts. Undefined if the entry does not say. */
   readonly ended: ReadonlySet<string> | undefined
-  /** Of a notification: see `ScannedColumns.added`. */
+  /** Of a notification: its new alerts, or true if all firing ones are. Undefined if the entry does not say. */
   readonly added: ReadonlySet<string> | true | undefined
   /** See `RecordedDetails.laterSteps`. */
   readonly laterSteps: readonly string[] | undefined
   /** See `ScannedColumns.details`. */
   readonly details: string
+}
+
+const none: ReadonlySet<string> = new Set()
+
+/** With these reasons, an entry does not list the new alerts. */
+const addedByReason: ReadonlyMap<unknown, ScannedEntry['added']> = new Map<string, ScannedEntry['added']>([
+  ['first notification', true],
+  ['repeat interval elapsed', none],
+  ['some alerts resolved', none],
+])
+
+function setOf(fingerprints: readonly string[]): ReadonlySet<string> {
+  return fingerprints.length === 0 ? none : new Set(fingerprints)
 }
 
 /** Returns a function whose label sets share equal names and values. In a flood, that is most of them. */
@@ -61,11 +74,11 @@ export async function scanEntries(
   }
 
   for await (const page of scanPages(history, query)) {
-    const { at, kind, alerts, group, receiver, integration, ended, laterSteps, details } = page
+    const { at, kind, alerts, group, receiver, integration, notification, details } = page
     await fill(labels, { column: 'alerts', ids: alerts.flat() }, (text) => parseLabels(JSON.parse(text || '{}')))
     await fill(groupKeys, { column: 'group', ids: group.filter((id) => id !== null) }, String)
     for (const [index, own] of alerts.entries()) {
-      const added = page.added[index]
+      const [ended, added, reason, laterSteps] = notification[index] ?? []
       onEntry({
         at: at[index] ?? 0,
         kind: query.kinds[kind[index] ?? 0],
@@ -73,9 +86,9 @@ export async function scanEntries(
         groupKey: groupKeys.get(group[index] ?? 0) ?? '',
         receiver: receiver[index] ?? '',
         integration: integration[index] ?? '',
-        ended: ended[index] ? new Set(ended[index]) : undefined,
-        added: added === true || (added ? new Set(added) : undefined),
-        laterSteps: laterSteps[index] ?? undefined,
+        ended: ended ? setOf(ended) : undefined,
+        added: added ? setOf(added) : addedByReason.get(reason),
+        laterSteps: laterSteps ?? undefined,
         details: details[index] ?? '',
       })
     }

@@ -64,10 +64,11 @@ export const invalidRequest = refusal('The request is invalid; the body says why
 
 /** Returns the methods that a path supports, in the order of the routes. Undefined when no route matches the path. */
 export function findMethods(routes: readonly RouteDescription[], path: string): readonly Method[] | undefined {
-  const parent = path.slice(0, path.lastIndexOf('/') + 1)
-  const matches = (pattern: string): boolean =>
-    pattern === path || (path !== parent && pattern.startsWith(`${parent}:`))
-  const methods = routes.filter((route) => matches(route.path)).map(({ method }) => method)
+  const segments = path.split('/')
+  const matches = (pattern: readonly string[]): boolean =>
+    pattern.length === segments.length &&
+    pattern.every((each, index) => (each.startsWith(':') ? segments[index] !== '' : each === segments[index]))
+  const methods = routes.filter((route) => matches(route.path.split('/'))).map(({ method }) => method)
   return methods.length === 0 ? undefined : methods
 }
 

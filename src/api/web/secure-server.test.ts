@@ -111,7 +111,7 @@ describe.each([
 })
 
 test('an HTTP/2 request that arrives too slowly is cancelled', async () => {
-  await using server = await webServer(undefined, { requestTimeout: 100 })
+  await using server = await webServer(undefined, { requestTimeout: 100, headersTimeout: 0 })
   expect(await sendHttp2(server.port, post, undefined)).toBe('closed with 8')
 })
 

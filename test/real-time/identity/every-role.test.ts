@@ -44,7 +44,7 @@ const routes = await (async () => {
 })()
 
 const readable =
-  /^\/(?:groups|identity|receivers|routes|operation|views|history.*|report|escalations.*|explain|shifts|live|openapi\.json)$/
+  /^\/(?:groups|identity|receivers|routes|operation|views|history.*|report|escalations.*|explain|shifts|handovers|silence\/:id\/latest|live|openapi\.json)$/
 
 /** Says who may send a request, independently of the server's own table. */
 function allowedUsers(method: string, { path, known }: (typeof routes)[number]): readonly string[] | 'anyone' {

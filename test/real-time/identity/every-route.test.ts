@@ -35,6 +35,8 @@ const statuses: Readonly<Record<string, readonly number[]>> = {
   '/api/tocsin/v1/escalations/group': [400, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/escalations/resolved': [400, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/shifts': [200, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/handovers': [200, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/silence/:id/latest': [404, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/overrides': [200, 405, 415, 400, 405, 405, 200],
   '/api/tocsin/v1/dead-letters': [200, 405, 405, 404, 405, 405, 200],
   '/api/tocsin/v1/dead-letters/resend': [405, 405, 415, 405, 405, 405, 200],
@@ -45,6 +47,7 @@ const statuses: Readonly<Record<string, readonly number[]>> = {
   '/api/tocsin/v1/history': [404, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/history/payload': [404, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/history/summary': [404, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/history/timeline': [404, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/history/alerts': [404, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/history/labels': [404, 405, 405, 405, 405, 405, 200],
   // The status is 400 because the request has neither the parameter `labels` nor `fingerprint`.

@@ -2,6 +2,7 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { addOldSqliteDriver } from '../support/old-sqlite-driver.ts'
 import { nodeExecutable } from '../support/processes/alert-router.ts'
 import { run } from '../support/processes/child-process.ts'
 
@@ -50,6 +51,7 @@ export async function sourcesOf(commit: string): Promise<Checkout> {
   const directory = join(project, '.peers/sources', commit)
   mkdirSync(directory, { recursive: true })
   await mustRun(['sh', '-c', 'git archive "$0" src config package.json | tar -x -C "$1"', commit, directory], project)
+  addOldSqliteDriver(directory)
   return { directory, program: [nodeExecutable, join(directory, 'src/main.ts')] }
 }
 

@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process'
 import { hash } from 'node:crypto'
 import { cpSync, existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { addOldSqliteDriver } from '../support/old-sqlite-driver.ts'
 import type { Scenario } from './scenario.ts'
 import { inParallel, workerIn } from './workers.ts'
 
@@ -47,6 +48,7 @@ function checkOut(commit: string): string {
   )
   mkdirSync(join(folder, 'equal'), { recursive: true })
   execFileSync('tar', ['-x', '-C', folder], { input: git('archive', commit, 'src', 'package.json') })
+  addOldSqliteDriver(folder)
   for (const part of ['test/whole', 'test/support'])
     cpSync(join(project, part), join(folder, part), { recursive: true })
   return folder

@@ -133,9 +133,11 @@ describe('the list', () => {
     await page.getByRole('region', { name: 'Silenced now' }).getByText('2 alerts').waitFor()
     await page.getByRole('link', { name: 'Show in Alerts' }).click()
     await page.waitForURL(/#\/alerts\?filter=/)
+    expect(opened.complaints).toEqual([])
     await page.goto(`${fixture.router.url}/#/silences/00000000-0000-0000-0000-000000000000`)
     await page.getByRole('heading', { name: 'Silence not found' }).waitFor()
-    expect(opened.complaints).toEqual([])
+    // The page has asked whether another silence continues this one.
+    expect(opened.complaints).toEqual([expect.stringContaining('status of 404')])
   })
 
   test('silences of others appear, and disappear when they expire', async () => {

@@ -18,8 +18,6 @@ export interface Message {
 }
 
 export interface Page extends Pick<Message, 'at' | 'receiver'> {
-  /** The one whose notification came first. */
-  readonly integration: string
   /** Whether it belongs to the receiver that the report is about. */
   readonly isSelected: boolean
   /** Those that were new to the receiver. */
@@ -83,20 +81,18 @@ export class Pages {
    * @param isNew whether the integration lacked an alert, if the entry says that
    */
   sent(
-    message: Message & Pick<Page, 'isSelected' | 'integration'>,
+    message: Message & Pick<Page, 'isSelected'>,
     firing: readonly LabelSet[],
     isNew: ((labels: LabelSet) => boolean) | undefined,
   ): void {
-    const { at, receiver, integration, path, isSelected } = message
-    const page: Page = { at, receiver, integration, isSelected, alerts: [] }
+    const { at, receiver, path, isSelected } = message
+    const page: Page = { at, receiver, isSelected, alerts: [] }
     for (const labels of firing) {
       const known = this.#known(labels)
       const own = (path.kind === 'digest' && known.held?.get(receiver)) || path
       const place = placeOf(own, receiver)
       this.#reach(labels, place, message)
       if (isNew?.(labels) === false) continue
-      // If an alert is new to the same integration again, its earlier page is over.
-      if (isNew) this.#release(known, (other) => isSameTarget(other.page, page) && isSamePlace(other.place, place))
       if (known.recipients.some(({ page }) => page.receiver === receiver && (page.isSelected || !isSelected))) continue
       for (const other of own.rota && own.fallbacks.length === 0 ? known.recipients : [])
         if (isSamePlace(other.place, place)) other.alert.handedOverAt ??= at
@@ -128,7 +124,9 @@ export class Pages {
   /** Call this when an alert fires again. It is new to those who know of its end. */
   returned({ fingerprint }: LabelSet): void {
     const known = this.#alerts.get(fingerprint)
-    if (known) this.#release(known, ({ alert }) => alert.endedAt !== undefined)
+    if (known === undefined) return
+    for (const { page, alert } of known.recipients) if (alert.endedAt !== undefined) this.#decide(page)
+    known.recipients = known.recipients.filter(({ alert }) => alert.endedAt === undefined)
   }
 
   /** After an acknowledgement, the steps begin anew. */
@@ -168,12 +166,6 @@ export class Pages {
     }))
   }
 
-  #release(known: KnownAlert, isOver: (recipient: Recipient) => boolean): void {
-    if (!known.recipients.some(isOver)) return
-    for (const { page } of known.recipients.filter(isOver)) this.#decide(page)
-    known.recipients = known.recipients.filter((recipient) => !isOver(recipient))
-  }
-
   #reach(labels: LabelSet, place: Place, { at, laterSteps }: Message): void {
     const known = this.#known(labels)
     if (place.step === undefined || known.reachedSteps.some((step) => isSamePlace(step, place))) return
@@ -204,10 +196,6 @@ export class Pages {
 function placeOf(path: DeliveryPath, receiver: string): Place {
   const { group, step, rota } = path
   return { group, routeReceiver: step?.from ?? rota?.name ?? fallbackFor(path) ?? receiver, step: step?.id }
-}
-
-function isSameTarget(one: Page, other: Page): boolean {
-  return one.receiver === other.receiver && one.integration === other.integration
 }
 
 function isSameRoute(one: Place, other: Place): boolean {

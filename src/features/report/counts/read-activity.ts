@@ -189,7 +189,7 @@ export async function readActivity(
   function notify(entry: ScannedEntry): void {
     const { at, alerts, receiver, integration, groupKey } = entry
     const isSelected = selects(entry)
-    const message = { at, receiver, integration, path: pathOfKey(groupKey), laterSteps: entry.laterSteps, isSelected }
+    const message = { at, receiver, path: pathOfKey(groupKey), laterSteps: entry.laterSteps, isSelected }
     // A digest has a key of its own, under which everything is new.
     const recorded = message.path.kind === 'group' ? entry.added : undefined
     const isNew = recorded && (({ fingerprint }: LabelSet): boolean => recorded === true || recorded.has(fingerprint))
@@ -207,7 +207,7 @@ export async function readActivity(
       let target = known.find(
         (each) => each.receiver === receiver && each.integration === integration && each.isSelected === isSelected,
       )
-      if (isNew?.(labels) ?? target === undefined) added.push(labels)
+      if (target === undefined && isNew?.(labels) !== false) added.push(labels)
       if (target === undefined) {
         target = { receiver, integration, isSelected, sent: 0, repeats: 0 }
         known.push(target)

@@ -101,7 +101,9 @@ class World {
       method,
       path: url.pathname + url.search,
       ...(init.body && { body: JSON.parse(String(init.body)) }),
-      ...(version !== null && user.write !== this.#unversioned && { headers: { [versionHeader]: version } }),
+      ...(version !== null && {
+        headers: { [versionHeader]: user.write === this.#unversioned ? anyVersion : version },
+      }),
     }
     const { status, body } = await this.later(() =>
       method === 'GET' ? this.#testbed.call(call) : this.#write(user, call),
@@ -140,6 +142,9 @@ class World {
     return reply
   }
 }
+
+/** No stored version is newer, so the server overwrites any. Without the header, it would not return the result. */
+const anyVersion = '2200-01-01T00:00:00.000Z'
 
 /** Does what the components do around the page's functions. */
 class User {
@@ -274,12 +279,11 @@ class User {
 }
 
 function ignoreRefusal(error: unknown): undefined {
-  // A request without a version does not find a deleted schedule.
-  if (isOutdated(error) || (error instanceof Error && error.message === 'schedule not found')) return undefined
+  if (isOutdated(error)) return undefined
   throw error
 }
 
-/** @param unversioned the kind of write whose header the network drops */
+/** @param unversioned the kind of write whose version the network replaces with `anyVersion` */
 async function play(seed: number, unversioned?: Write): Promise<World> {
   const config = 'route: { receiver: ops }\nreceivers: [{ name: ops }]'
   await using testbed = await openVirtualTestbed({ config, hasHistory: seed % 2 === 0 })

@@ -16,7 +16,7 @@ export interface EscalationSources {
   readonly clock: Clock
   readonly bus: EventBus
   readonly acknowledgements: Pick<AcknowledgementStore, 'find' | 'endOf' | 'expiredAt' | 'passOn' | 'wasPassedOn'>
-  readonly delivery: Pick<RotaDelivery, 'destinationsOf' | 'recipientsOf' | 'drop' | 'release'>
+  readonly delivery: Pick<RotaDelivery, 'targetsOf' | 'recipientsOf' | 'drop' | 'release'>
   readonly rotas: Pick<RotaStore, 'leadsTo'>
   readonly silences: Pick<SilenceStore, 'versionAt' | 'nextTransition' | 'nextStart'>
   readonly currentState: Pick<CurrentState, 'prepare' | 'awaitsResend'>

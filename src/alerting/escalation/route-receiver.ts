@@ -138,7 +138,6 @@ export class RouteReceiver {
   #targets(): readonly Recipient[] {
     const { delivery, clock } = this.#sources
     const { route, key, labels } = this.#group
-    const [own] = delivery.destinationsOf(snapshotOf({ route, key, labels, alerts: [] }, clock.now()), this.#group)
-    return own?.targets ?? []
+    return delivery.targetsOf(snapshotOf({ route, key, labels, alerts: [] }, clock.now()), this.#group)
   }
 }

@@ -35,8 +35,8 @@ export function nextNotification(group: Group, now: Instant, context: FlushConte
     const duty = rotas.dutyAt(snapshot.receiver, at)
     const forMember = duty ? closer.incidents.forNewMember(snapshot, group, at) : snapshot
     const forecaster = new Forecaster(forMember, { ...flushesOf(group, context), duty }, context)
-    const [own] = deliveries.rotaDelivery.destinationsOf({ ...snapshot, now: at }, group)
-    const times = own?.targets.flatMap((target) => runSync(forecaster.next(target))?.at ?? []) ?? []
+    const targets = deliveries.rotaDelivery.targetsOf({ ...snapshot, now: at }, group)
+    const times = targets.flatMap((target) => runSync(forecaster.next(target))?.at ?? [])
     return times.length === 0 ? undefined : Math.min(...times)
   }
   const handover = rotas.dutyAt(snapshot.receiver, now)?.endsAt
@@ -46,6 +46,6 @@ export function nextNotification(group: Group, now: Instant, context: FlushConte
 /** Returns a test for the alerts of a group that no integration of its receiver has been sent as firing. */
 export function isUnsentIn(group: Group, now: Instant, { deliveries }: FlushContext): (alert: Alert) => boolean {
   const { route, key, labels } = group
-  const [own] = deliveries.rotaDelivery.destinationsOf(snapshotOf({ route, key, labels, alerts: [] }, now))
-  return (alert) => !own?.targets.some((each) => firingMessage(each.deliveryStatusOf(alert.labels)))
+  const targets = deliveries.rotaDelivery.targetsOf(snapshotOf({ route, key, labels, alerts: [] }, now))
+  return (alert) => !targets.some((each) => firingMessage(each.deliveryStatusOf(alert.labels)))
 }

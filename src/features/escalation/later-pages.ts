@@ -72,8 +72,8 @@ function firstPageFrom(from: Instant, group: Group, labels: LabelSet, context: F
     if (duty && group.route.escalate.length === 0 && hasShiftBefore(duty, snapshot.receiver, context)) return undefined
     const forMember = duty ? closer.incidents.forNewMember(snapshot, group, start) : snapshot
     const forecaster = new Forecaster(forMember, { ...flushesOf(group, context), duty }, context)
-    const [own] = deliveries.rotaDelivery.destinationsOf({ ...snapshot, now: start }, group)
-    const times = own?.targets.map((target) => firstMessageFrom(from, forecaster, target, labels)) ?? []
+    const targets = deliveries.rotaDelivery.targetsOf({ ...snapshot, now: start }, group)
+    const times = targets.map((target) => firstMessageFrom(from, forecaster, target, labels))
     if (!times.every((time) => time !== undefined)) return undefined
     start = duty?.endsAt ?? Number.POSITIVE_INFINITY
     const at = Math.min(...times)

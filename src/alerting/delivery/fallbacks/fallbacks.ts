@@ -140,6 +140,17 @@ export class Fallbacks implements DeliveryLayer {
     return next === undefined ? [destination] : [destination, ...this.chainOf(next)]
   }
 
+  /** Returns the integrations of the notification's receiver, without its fallbacks. See `destinationsOf`. */
+  targetsOf(notification: Notification, group?: GroupHandle, failed?: DestinationStatus): readonly Recipient[] {
+    const { loops, statuses } = this.#options
+    const hop = notification.path.fallbacks.at(-1)
+    const before = failed && hop && { ...hop, statuses: failed.targets.map(({ deliveryStatusOf }) => deliveryStatusOf) }
+    return loops.targetsOf(notification, group).map((target) => {
+      const own = statuses.of(notification.groupKey, target.integration)
+      return { ...target, deliveryStatusOf: before ? statuses.atFallback(own, target.integration, before) : own }
+    })
+  }
+
   /**
    * Returns the notification's receiver, followed by its fallback, the fallback of that, and so on.
    * @param group if it is given, the result also says which attempts are under way, and when a fallback is due
@@ -150,16 +161,13 @@ export class Fallbacks implements DeliveryLayer {
     group?: GroupHandle,
     failed?: DestinationStatus,
   ): readonly DestinationStatus[] {
-    const { loops, statuses } = this.#options
-    const { groupKey, receiver, path } = notification
-    const hop = path.fallbacks.at(-1)
-    const targets = loops.targetsOf(notification, group).map((target) => {
-      const own = statuses.of(groupKey, target.integration)
-      const before = failed &&
-        hop && { ...hop, statuses: failed.targets.map(({ deliveryStatusOf }) => deliveryStatusOf) }
-      return { ...target, deliveryStatusOf: before ? statuses.atFallback(own, target.integration, before) : own }
-    })
-    const own = { notification, targets, dueAt: undefined, isRetired: false }
+    const { receiver } = notification
+    const own = {
+      notification,
+      targets: this.targetsOf(notification, group, failed),
+      dueAt: undefined,
+      isRetired: false,
+    }
     const behind = (destination: Destination) =>
       this.destinationsOf(addressedTo(notification, destination), group && this.#redirected.get(group), own)
     const next = this.#toFallback(notification)
@@ -182,8 +190,13 @@ export class Fallbacks implements DeliveryLayer {
   episodeStartsOf(notification: Notification): readonly EpisodeStart[] {
     const { path, receiver } = notification
     const failed = fallbackFor(path)
-    if (failed === undefined)
-      return this.#fallbacks.has(receiver) ? this.standInsFor(notification).map(episodeStartsAfterFallback) : []
+    if (failed === undefined) {
+      // Each flush asks, and most groups have never been sent to a fallback.
+      const [indirect] = this.#fallbacks.has(receiver)
+        ? this.#options.notificationLog.indirectDestinationsOf(path.group)
+        : []
+      return indirect ? this.standInsFor(notification).map(episodeStartsAfterFallback) : []
+    }
     const own = addressedTo(notification, { path: { ...path, fallbacks: [] }, receiver: failed })
     return this.#options.loops.targetsOf(own, undefined).map(({ last }) => episodeStarts(last))
   }

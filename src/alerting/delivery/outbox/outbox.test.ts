@@ -114,9 +114,7 @@ function setUp() {
       if (isAccepted) await bench.log(notification.groupKey, notification.alerts)
       return isAccepted
     },
-    destinationsOf: (notification: Notification) => [
-      { notification, targets: [recipient(notification.groupKey)], dueAt: undefined, isRetired: false },
-    ],
+    targetsOf: (notification: Notification) => [recipient(notification.groupKey)],
     drop: vi.fn(),
     release() {},
   }

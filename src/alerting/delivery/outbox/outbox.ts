@@ -31,7 +31,7 @@ export interface OutboxOptions extends DeliverySources {
   readonly queue: QueuedNotices
   readonly statuses: DeliveryStatuses
   readonly loops: Pick<DeliveryLoops, 'activityOf' | 'drop' | 'sendsResolved'>
-  readonly delivery: Pick<RotaDelivery, 'notify' | 'release' | 'drop' | 'destinationsOf'>
+  readonly delivery: Pick<RotaDelivery, 'notify' | 'release' | 'drop' | 'targetsOf'>
   readonly fallbacks: Pick<Fallbacks, 'standInsFor'>
   /** Returns the end of the receiver's window that contains `at`. Undefined if the receiver has no rate limit. */
   readonly windowEnd: (receiver: string, at: Instant) => Instant | undefined
@@ -87,8 +87,8 @@ export class Outbox {
     const replaced = queue.about(notice)
     const entry = noticeEntry(withQuotes(notice, replaced), { now, externalURL: externalURL() })
     const { envelope, alert } = entry
-    const [own] = delivery.destinationsOf(noticeNotification(envelope, alert, { now, flush: 0 }))
-    if (queue.get(envelope.groupKey) || own?.targets.some(({ last }) => last !== undefined)) return
+    const targets = delivery.targetsOf(noticeNotification(envelope, alert, { now, flush: 0 }))
+    if (queue.get(envelope.groupKey) || targets.some(({ last }) => last !== undefined)) return
     bus.emit({ type: 'notice queued', groupKey: envelope.groupKey, receiver: envelope.receiver, alert })
     await Promise.all([queue.add([entry]), queue.remove(replaced)])
   }

@@ -56,9 +56,12 @@ export class RotaDelivery implements DeliveryLayer {
 
   /** Returns whoever is on call, followed by that receiver's fallbacks. See `Fallbacks.destinationsOf`. */
   destinationsOf(notification: Notification, group?: GroupHandle): readonly DestinationStatus[] {
-    const current = this.toOnCall(notification)
-    const handle = current === notification ? group : group && this.#members.of(group)?.get(idOf(current))
-    return this.#options.fallbacks.destinationsOf(current, handle)
+    return this.#options.fallbacks.destinationsOf(...this.#onCall(notification, group))
+  }
+
+  /** Returns the integrations of whoever is on call, without those of the fallbacks. */
+  targetsOf(notification: Notification, group?: GroupHandle): readonly Recipient[] {
+    return this.#options.fallbacks.targetsOf(...this.#onCall(notification, group))
   }
 
   /** Returns where a notification may go now: to whoever is on call, and to the current fallbacks of that receiver. */
@@ -93,5 +96,11 @@ export class RotaDelivery implements DeliveryLayer {
   release(group: GroupHandle): void {
     this.#options.fallbacks.release(group)
     this.#members.release(group)
+  }
+
+  /** Returns the notification for whoever is on call, and the group's handle for that receiver. */
+  #onCall(notification: Notification, group: GroupHandle | undefined): [Notification, GroupHandle | undefined] {
+    const current = this.toOnCall(notification)
+    return [current, current === notification ? group : group && this.#members.of(group)?.get(idOf(current))]
   }
 }

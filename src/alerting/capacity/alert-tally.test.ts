@@ -38,3 +38,13 @@ test.each([1, 2, 3])('each change costs what was quoted, and the total returns t
   for (const alert of stored.values()) tally.count(undefined, alert)
   expect([tally.bytes, tally.rows, tally.largeKinds.size]).toEqual([0, 0, 0])
 })
+
+test('knows the routes of a counted alert, but only in its own configuration', () => {
+  const [own, reloaded] = [0, 1].map(() => parseConfig(config, { file: 'test.yml', mode: 'fallback' }))
+  const tally = new AlertTally(own)
+  const alert = deliveredAlert({ alertname: 'DiskFull', team: 'db' })
+  expect(tally.routesOf(own!.route, alert.labels)).toBeUndefined()
+  tally.count(alert, undefined)
+  expect(tally.routesOf(own!.route, alert.labels)).toEqual(own!.route.routes)
+  expect(tally.routesOf(reloaded!.route, alert.labels)).toBeUndefined()
+})

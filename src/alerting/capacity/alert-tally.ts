@@ -34,6 +34,8 @@ export interface Kind {
 
 /** A set of routes, with what they cost together. */
 interface Routing {
+  readonly matching: readonly Route[]
+  /** One for each of `matching`. */
   readonly routes: readonly RouteTally[]
   readonly alert: Rate
   readonly alertRows: Rate
@@ -102,10 +104,15 @@ export class AlertTally {
     return this.#kinds.get(fingerprint)
   }
 
+  /** Returns the routes of a counted alert. Undefined if the tally is for another tree of routes than `root`. */
+  routesOf(root: Route, labels: LabelSet): readonly Route[] | undefined {
+    return root === this.#config?.route ? this.kindOf(labels)?.routing.matching : undefined
+  }
+
   /** Returns the receivers of the set of routes that takes more than half of the alerts' memory, if there is one. */
   busiestReceivers(): readonly string[] {
     const busiest = this.#routings.values().find(({ bytes }) => bytes > this.bytes / 2)
-    return busiest?.routes.map(({ route }) => route.receiver) ?? []
+    return busiest?.matching.map(({ receiver }) => receiver) ?? []
   }
 
   /** Changes nothing. */
@@ -212,6 +219,7 @@ export class AlertTally {
     const costs = routes.map(({ costs }) => costs)
     const stored: Rate = [alertCost + (this.#config ? inhibitionCost(this.#config) : 0), 0]
     return {
+      matching,
       routes,
       alert: sum([stored, ...costs.map(({ alert }) => alert)]),
       alertRows: sum(costs.map(({ alertRows }) => alertRows)),

@@ -93,7 +93,7 @@ export class Capacity implements Usage {
     return this.#hasStopped
   }
 
-  get tally(): Pick<AlertTally, 'kindOf' | 'largeKinds' | 'busiestReceivers'> {
+  get tally(): Pick<AlertTally, 'kindOf' | 'routesOf' | 'largeKinds' | 'busiestReceivers'> {
     return this.#tally
   }
 

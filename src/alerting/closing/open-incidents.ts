@@ -16,7 +16,7 @@ import { stepsOf } from '../escalation/steps.ts'
 import type { Generation } from '../generation/generation.ts'
 import type { NotificationLog } from '../notification-log/notification-log.ts'
 import { closingTime } from '../pipeline/resolved-when-muted.ts'
-import { groupLabelsFor, matchRoutes, type Route } from '../routing/route.ts'
+import { groupLabelsFor, type Route } from '../routing/route.ts'
 
 export interface IncidentSources {
   readonly notificationLog: NotificationLog
@@ -114,7 +114,7 @@ export class OpenIncidents {
     const { config, dispatcher } = generation
     const { alerts, path, receiver, routeId, now } = snapshot
     const groups = dispatcher.groupsWithKey(path.group)
-    const matching = alerts[0] === undefined ? [] : matchRoutes(config.route, alerts[0].labels)
+    const matching = alerts[0] === undefined ? [] : dispatcher.routesOf(alerts[0].labels)
     const own = matching.find(({ id }) => id === routeId)
     const routes = [
       ...new Set([...groups.map(({ route }) => route), ...matching.filter(({ key }) => key === own?.key)]),
@@ -160,9 +160,9 @@ export class OpenIncidents {
 
   /** A group that a reload has moved keeps its old key, so a route with another key counts if none has this one. */
   #routesOf({ key, labels, alerts }: EndedGroup): readonly Route[] {
-    const root = this.#sources.current().config.route
+    const { dispatcher } = this.#sources.current()
     const matching = alerts.flatMap((alert) =>
-      matchRoutes(root, alert.labels).filter((route) => groupLabelsFor(route, alert.labels).equals(labels)),
+      dispatcher.routesOf(alert.labels).filter((route) => groupLabelsFor(route, alert.labels).equals(labels)),
     )
     return [...Map.groupBy(new Set(matching), ({ receiver }) => receiver).values()].flatMap((ofReceiver) => {
       const withKey = ofReceiver.filter((route) => groupKeyFor(route, labels) === key)

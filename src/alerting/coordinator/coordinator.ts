@@ -344,7 +344,7 @@ export class Coordinator {
 
   /** Connects the groups to the phases of a flush, and to the delivery. */
   #dispatcherOptions(): Omit<DispatcherOptions, 'route'> {
-    const { bus, clock, groupTimers: timers, retention, turns } = this.#options
+    const { bus, capacity, clock, groupTimers: timers, retention, turns } = this.#options
     const { closer, deliveries, escalator } = this.#services
     const snapshotFor = ({ route, labels, alert }: GroupAssignment, key = groupKeyFor(route, labels)) =>
       snapshotOf({ route, key, labels, alerts: [alert] }, clock.now())
@@ -353,6 +353,7 @@ export class Coordinator {
       clock,
       retention,
       timers,
+      knownRoutes: (root, labels) => capacity?.tally.routesOf(root, labels),
       delayedUntil: () => this.#startAt,
       heldUntil: () => this.#heldUntil,
       notify: (notification, group) => flushGroup(notification, group, this.flushContext),

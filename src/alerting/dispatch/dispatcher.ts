@@ -21,6 +21,8 @@ export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'delaye
   readonly bus: EventBus
   /** The root of the route tree. */
   readonly route: Route
+  /** Returns the routes of an alert if they are known already, because matching may take longer than all the rest. */
+  readonly knownRoutes?: (root: Route, labels: LabelSet) => readonly Route[] | undefined
   /** The saved timers of all groups. */
   readonly timers: GroupTimers
   readonly hasNotified?: HasNotified
@@ -71,12 +73,12 @@ export class Dispatcher {
 
   /** Adds new and updated alerts to their groups. */
   dispatch(alerts: Iterable<Alert>, now: Instant): void {
-    const { clock, bus, route: root } = this.#options
+    const { clock, bus } = this.#options
     const startedAt = clock.now()
     const isGroupingObserved = bus.hasListeners('alert grouped')
     let routed = 0
     for (const alert of alerts) {
-      for (const route of matchRoutes(root, alert.labels)) {
+      for (const route of this.routesOf(alert.labels)) {
         const group = this.#groups.find(route, alert.labels) ?? this.#openFor(alert, route, now)
         group.insert(alert)
         if (isGroupingObserved) bus.emit({ type: 'alert grouped', alert, group: referenceTo(group) })
@@ -135,7 +137,13 @@ export class Dispatcher {
 
   /** Returns the open groups to which an alert with these labels belongs. */
   groupsOf(labels: LabelSet): readonly Group[] {
-    return matchRoutes(this.#options.route, labels).flatMap((route) => this.findGroup(route, labels) ?? [])
+    return this.routesOf(labels).flatMap((route) => this.findGroup(route, labels) ?? [])
+  }
+
+  /** Returns the result of `matchRoutes`. For a stored alert, no matcher has to run. */
+  routesOf(labels: LabelSet): readonly Route[] {
+    const { route: root, knownRoutes } = this.#options
+    return knownRoutes?.(root, labels) ?? matchRoutes(root, labels)
   }
 
   /** Returns the open groups with this key. There are several if routes have the same matchers. */

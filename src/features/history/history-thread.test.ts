@@ -141,6 +141,18 @@ test('a damaged batch is reported, and does not hold up later files', async () =
   expect(await history.write(storm(601))).toMatchObject({ lastId: 800 })
 })
 
+test('damage to the size of a batch is reported', async () => {
+  await using scratch = await scratchDirectory()
+  const path = `${scratch.path}/history.db`
+  await leaveBehind(path, storm(1), storm(201))
+  // The first frame takes 26 bytes.
+  writeFileSync(`${path}-log.1`, readFileSync(`${path}-log.1`).fill(1, 26, 30))
+  await using history = open(path)
+  await history.write(storm(401))
+  await history.search({ limit: 1 })
+  await expect(history.write(storm(601))).rejects.toThrow('could not be read')
+})
+
 test('the backlog of the second release is indexed', async () => {
   await using scratch = await scratchDirectory()
   const path = `${scratch.path}/history.db`

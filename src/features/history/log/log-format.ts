@@ -59,28 +59,33 @@ export async function encodeFrame({ firstId, entryCount, bytes, repetitions }: E
 
 /** Yields the frames of a file up to the first one that is incomplete or damaged. */
 export function* framesIn(file: Buffer): Generator<Frame> {
-  for (let start = 0; start + headerSize <= file.length;) {
-    const end = start + 8 + file.readUInt32LE(start)
-    const frame = file.subarray(start, end)
-    if (end > file.length || frame.length < headerSize || crc32(frame.subarray(8)) !== frame.readUInt32LE(4)) return
-    const counts = { firstId: frame.readDoubleLE(8), entryCount: frame.readUInt32LE(16) }
-    const entriesAt = headerSize + frame.readUInt32LE(20)
-    yield {
-      ...counts,
-      end,
-      batch: () => ({
-        ...counts,
-        repetitions: JSON.parse(frame.toString('utf8', headerSize, entriesAt)),
-        bytes: counts.entryCount === 0 ? new Uint8Array() : brotliDecompressSync(frame.subarray(entriesAt)),
-      }),
-    }
-    start = end
-  }
+  for (let frame = frameAt(file, 0); frame !== undefined; frame = frameAt(file, frame.end)) yield frame
 }
 
-/** Whether a complete frame follows at this position, which a crash in the middle of a write does not leave behind. */
+/** Whether a complete frame follows this position, which a crash in the middle of a write does not leave behind. */
 export function isDamagedAt(file: Buffer, start: number): boolean {
-  if (start + headerSize > file.length) return false
-  const next = start + 8 + file.readUInt32LE(start)
-  return framesIn(file.subarray(next)).next().done !== true
+  // The damage may include the size, so the next frame can begin anywhere.
+  for (let next = start + 1; next < file.length; next++) if (frameAt(file, next) !== undefined) return true
+  return false
+}
+
+function frameAt(file: Buffer, start: number): Frame | undefined {
+  if (start + headerSize > file.length) return undefined
+  const end = start + 8 + file.readUInt32LE(start)
+  const firstId = file.readDoubleLE(start + 8)
+  // Few other bytes look like a size and an id, so the search after damage computes few checksums.
+  if (end > file.length || end < start + headerSize || !Number.isSafeInteger(firstId)) return undefined
+  const frame = file.subarray(start, end)
+  if (crc32(frame.subarray(8)) !== frame.readUInt32LE(4)) return undefined
+  const counts = { firstId, entryCount: frame.readUInt32LE(16) }
+  const entriesAt = headerSize + frame.readUInt32LE(20)
+  return {
+    ...counts,
+    end,
+    batch: () => ({
+      ...counts,
+      repetitions: JSON.parse(frame.toString('utf8', headerSize, entriesAt)),
+      bytes: counts.entryCount === 0 ? new Uint8Array() : brotliDecompressSync(frame.subarray(entriesAt)),
+    }),
+  }
 }

@@ -30,7 +30,7 @@ export const sharedFlags = {
   }),
   'version-check': toggle({
     default: 'true',
-    noEffect: 'commands work with any version that supports API v2',
+    noEffect: "amtool's commands work with any version that supports API v2",
   }),
   verbose: toggle({ short: 'v', noEffect: 'there are no debug messages' }),
   version: toggle({ help: 'Show the version.' }),

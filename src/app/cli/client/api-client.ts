@@ -1,6 +1,7 @@
 // The client of the HTTP API that all commands use.
 
 import { unescape as decodeLeniently } from 'node:querystring'
+import type { WireStatus } from '../../../api/v2/schema.ts'
 import { isJsonObject } from '../../../formats/go/json-object.ts'
 import { authorHeader } from '../../../model/author-header.ts'
 import { maxMisdirectedAttempts, misdirectedStatus } from '../../../model/misdirected-requests.ts'
@@ -9,6 +10,7 @@ import { CommandLineError } from '../../../platform/command-line/command-line.ts
 import { type Clock, SystemClock } from '../../../platform/event-loop/clock.ts'
 import { explainConnectionFailure } from '../../../platform/network/connection-failure.ts'
 import { serverSettings } from '../../../platform/network/http-client/http-settings.ts'
+import { readBuildInfo } from '../../../platform/version.ts'
 import type { Invocation } from '../command.ts'
 import { PlainTransport } from './plain-transport.ts'
 import { settingNames } from './setting-names.ts'
@@ -35,10 +37,13 @@ export class ApiError extends CommandLineError {
   }
 }
 
-/** The server lacks Tocsin's own API. During a trial, the default URL is that of Alertmanager. */
+/** The server lacks Tocsin's own API, or this part of it. During a trial, the default URL is that of Alertmanager. */
 export class NoTocsinError extends ApiError {
   constructor(url: URL) {
-    super(404, `${url}: this server is no Tocsin, or the URL lacks its prefix: set --alertmanager.url to Tocsin's URL`)
+    super(
+      404,
+      `${url}: this server is no Tocsin, is older than this command, or the URL lacks its prefix: check --alertmanager.url`,
+    )
   }
 }
 
@@ -144,9 +149,10 @@ export class ApiClient implements AsyncDisposable {
       const { status, body } = await this.#transport.send(request, abort.signal)
       if (status >= 200 && status < 300) return body
       if (status === misdirectedStatus && attempt < maxMisdirectedAttempts) return this.#send(request, attempt + 1)
-      if (body.trim() === '404 page not found' && request.url.pathname.includes('/api/tocsin/'))
-        throw new NoTocsinError(this.#base)
-      const hint = status === 401 ? ' (put valid credentials into the file of --http.config.file)' : ''
+      const isOwnApi = request.url.pathname.includes('/api/tocsin/')
+      if (isOwnApi && body.trim() === '404 page not found') throw new NoTocsinError(this.#base)
+      const older = isOwnApi && status === 400 ? await this.#describeIfOlder() : ''
+      const hint = status === 401 ? ' (put valid credentials into the file of --http.config.file)' : older
       const message = `${this.#base}: ${status} ${errorText(body)}`.trimEnd()
       throw new ApiError(status, message.replace(/\s+/g, (gap) => (gap.includes('\n') ? ' ' : gap)) + hint)
     } catch (error) {
@@ -158,6 +164,15 @@ export class ApiClient implements AsyncDisposable {
     } finally {
       timer.cancel()
     }
+  }
+
+  /** An older server refuses a new field or value as if the user had made a mistake. Empty if it is not older. */
+  async #describeIfOlder(): Promise<string> {
+    const status = await this.get<WireStatus>('api/v2/status', { key: 'versionInfo' }).catch(() => undefined)
+    const { version } = readBuildInfo()
+    const theirs = String(status?.versionInfo?.tocsin ?? version)
+    if (theirs.localeCompare(version, 'en', { numeric: true }) >= 0) return ''
+    return `\nThe server (${theirs}) is older than this command (${version}): upgrade it, or use its own \`tocsin\``
   }
 }
 

@@ -82,3 +82,20 @@ test(
     expect(stderr).toMatch(/503.*Waiting for the server.*403/s)
   },
 )
+
+test.each([
+  ['0.9.0', [], 400, 'kind must be one of', /kind must be one of\nThe server \(0\.9\.0\) is older than this command/],
+  ['0.9.0', ['--timeline'], 404, '404 page not found', /is older than this command/],
+  ['99.0.0', [], 400, 'kind must be one of', /kind must be one of\n$/],
+])(
+  'if a server of version %s refuses history %j, the command says why',
+  async (tocsin, flags, status, body, stderr) => {
+    await using server = createServer(({ url }, response) => {
+      if (url === '/api/v2/status') response.end(JSON.stringify({ versionInfo: { tocsin } }))
+      else response.writeHead(status).end(body)
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    expect((await runCommand(['history', ...flags, `--alertmanager.url=${url}`])).stderr).toMatch(stderr)
+  },
+)

@@ -52,8 +52,8 @@ Dates, nights and weekends follow the local time zone, set by TZ.`,
         ...filterOf(matchers),
       ])
       .finally(() => showProgress(io, ''))
-    // An older server ignores the period and the label without a word, and has other figures.
-    if (result.total.pages === undefined)
+    // An older server ignores parameters that it does not know, and lacks some figures.
+    if (result.forgotten === undefined)
       throw new CommandLineError('the server is older than this command: upgrade it, or run its own `tocsin report`')
     const missing = result.gaps.find(({ cause }) => cause === 'no history')
     // A spreadsheet has no place for it.

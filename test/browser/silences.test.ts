@@ -137,7 +137,7 @@ describe('the list', () => {
     await page.goto(`${fixture.router.url}/#/silences/00000000-0000-0000-0000-000000000000`)
     await page.getByRole('heading', { name: 'Silence not found' }).waitFor()
     // The page has asked whether another silence continues this one.
-    expect(opened.complaints).toEqual([expect.stringContaining('status of 404')])
+    await expect.poll(() => opened.complaints).toEqual([expect.stringContaining('status of 404')])
   })
 
   test('silences of others appear, and disappear when they expire', async () => {

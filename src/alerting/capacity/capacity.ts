@@ -21,6 +21,7 @@ import type { Config } from '../config/config.ts'
 import type { NamedTimer } from '../dispatch/group-timers.ts'
 import type { LogEntry } from '../notification-log/log-entry.ts'
 import type { LogMeter } from '../notification-log/notification-log.ts'
+import type { Route } from '../routing/route.ts'
 import type { SilenceMeter } from '../silences/silence-limits.ts'
 import { excessOf, hasRoomToEnter, isSmall, levels, type Usage } from './admission.ts'
 import { AlertTally, hasSameText, type Kind, minFloodSize, type Quote } from './alert-tally.ts'
@@ -93,8 +94,13 @@ export class Capacity implements Usage {
     return this.#hasStopped
   }
 
-  get tally(): Pick<AlertTally, 'kindOf' | 'routesOf' | 'largeKinds' | 'busiestReceivers'> {
+  get tally(): Pick<AlertTally, 'kindOf' | 'largeKinds' | 'busiestReceivers'> {
     return this.#tally
+  }
+
+  /** Returns the routes of a counted alert, in the configuration that is in force or the one that is being loaded. */
+  routesOf(root: Route, labels: LabelSet): readonly Route[] | undefined {
+    return this.#tally.routesOf(root, labels) ?? this.#next?.routesOf(root, labels)
   }
 
   /** Whether alerts were refused lately, and not much room has become free since. */

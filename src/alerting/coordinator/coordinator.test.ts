@@ -4,8 +4,11 @@ import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { labelsOf } from '../../../test/support/named-alerts.ts'
 import { webhook } from '../../../test/support/timeline/timeline-words.ts'
 import { noon } from '../../../test/support/times-of-day.ts'
+import { EventBus } from '../../model/events/event-bus.ts'
+import { Matcher } from '../../model/matchers/matcher.ts'
 import { hour, minute } from '../../model/time/instant.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import { Capacity } from '../capacity/capacity.ts'
 import type { LoadScope } from '../config/load-config.ts'
 import { soleTurns } from '../delivery/turns.ts'
 
@@ -179,4 +182,15 @@ test('a reload yields while it routes, and what arrives meanwhile is sent once, 
   await bench.until('6m')
   expect(yielded).toHaveBeenCalledOnce()
   expect(bench.sent).toEqual(['30s db first notification: B D'])
+})
+
+test('a reload matches each alert against the new routes once, for both its memory and its groups', async () => {
+  const capacity = new Capacity({ clock: new ManualClock(noon), bus: new EventBus(), bytes: 2 ** 30 })
+  const bench = await FlushBench.start({}, { capacity })
+  await bench.post('A B C')
+  using matches = vi.spyOn(Matcher.prototype, 'matchesLabels')
+  await bench.reload({ route: { routes: [{ matchers: ['alertname!="C"'], receiver: 'db' }] } })
+  expect(matches.mock.calls.map(([labels]) => labels.get('alertname'))).toEqual(['A', 'B', 'C'])
+  await bench.until('1m')
+  expect(bench.sent.toSorted()).toEqual(['30s a first notification: C', '30s db first notification: A B'])
 })

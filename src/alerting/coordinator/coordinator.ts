@@ -269,16 +269,23 @@ export class Coordinator {
    * anything is replaced.
    */
   async #prepare(scope: LoadScope): Promise<{ next: Generation; placements: Placements }> {
-    const { bus, clock, configFile, loadConfig } = this.#options
+    const { bus, capacity, clock, configFile, loadConfig, scheduler, slowMatches } = this.#options
     try {
       const config = await loadConfig(scope)
+      const labelSets = this.#labelSets()
+      if (labelSets.length > 0) {
+        const matcherLists = matcherListsOf(config)
+        await slowMatches.compute((labels) => matcherLists.findSlowMatcher(labels), labelSets)
+      }
       await this.#makeRoomFor(config)
-      const placements = new Placements(config.route)
-      // This comes before the build, which has to see the incidents that are opened meanwhile.
-      if (this.#loaded !== undefined) await this.#routeInAdvance(config, placements)
+      const placements = new Placements(config.route, (labels) => capacity?.routesOf(config.route, labels))
+      // `#swap` then has to place only the alerts that arrive meanwhile. This comes before the build, which has to see
+      // the incidents that are opened meanwhile.
+      if (this.#loaded !== undefined && labelSets.length > 0)
+        await runWithinBudget(placements.prepare(labelSets), scheduler.startJob())
       return { next: this.#build(config), placements }
     } catch (error) {
-      this.#options.capacity?.abandon()
+      capacity?.abandon()
       const message = reportIfBug(error, 'configuration')
       bus.emit({ type: 'config refused', file: configFile, error: message, at: clock.now() })
       throw error
@@ -289,8 +296,6 @@ export class Coordinator {
   async #makeRoomFor(config: Config): Promise<void> {
     const { alerts, capacity, scheduler } = this.#options
     if (capacity === undefined) return
-    const labelSets = this.#labelSets()
-    if (labelSets.length > 0) await this.#computeSlowMatches(config, labelSets)
     const fits = await runWithinBudget(
       capacity.prepare(config, alerts.includingPendingResolves()),
       scheduler.startJob(),
@@ -298,24 +303,11 @@ export class Coordinator {
     if (this.#loaded !== undefined) {
       if (fits) return
       throw new Error(
-        `${config.file}: with these routes and receivers, the ${labelSets.length} stored alerts and their groups would not fit into memory. Use fewer labels in group_by or fewer integrations, wait until alerts have resolved, or give Tocsin more memory`,
+        `${config.file}: with these routes and receivers, the ${this.#labelSets().length} stored alerts and their groups would not fit into memory. Use fewer labels in group_by or fewer integrations, wait until alerts have resolved, or give Tocsin more memory`,
       )
     }
     if (fits) capacity.configure(config)
     if (!fits || capacity.isOverfull()) await loadWhatFits(config, { ...this.#options, capacity })
-  }
-
-  /** Routes the present alerts in short steps, so that `#swap` has to route only those that arrive meanwhile. */
-  async #routeInAdvance(config: Config, placements: Placements): Promise<void> {
-    const labelSets = this.#labelSets()
-    if (labelSets.length === 0) return
-    await this.#computeSlowMatches(config, labelSets)
-    await runWithinBudget(placements.prepare(labelSets), this.#options.scheduler.startJob())
-  }
-
-  #computeSlowMatches(config: Config, labelSets: readonly LabelSet[]): Promise<void> | undefined {
-    const matcherLists = matcherListsOf(config)
-    return this.#options.slowMatches.compute((labels) => matcherLists.findSlowMatcher(labels), labelSets)
   }
 
   #labelSets(): readonly LabelSet[] {
@@ -353,7 +345,7 @@ export class Coordinator {
       clock,
       retention,
       timers,
-      knownRoutes: (root, labels) => capacity?.tally.routesOf(root, labels),
+      knownRoutes: (root, labels) => capacity?.routesOf(root, labels),
       delayedUntil: () => this.#startAt,
       heldUntil: () => this.#heldUntil,
       notify: (notification, group) => flushGroup(notification, group, this.flushContext),

@@ -8,16 +8,21 @@ import type { GroupAssignment } from './plan-adoption.ts'
 
 type Placement = Omit<GroupAssignment, 'alert'>
 
+type KnownRoutes = (labels: LabelSet) => readonly Route[] | undefined
+
 /** Keeps all its results, so use it for one reload only. */
 export class Placements {
   readonly #root: Route
+  readonly #knownRoutes: KnownRoutes | undefined
   readonly #routeIdentities: ReadonlyMap<Route, string>
   readonly #byAlert = new Map<LabelSet, readonly Placement[]>()
   /** By the index of the route, and the grouping key. */
   readonly #byGroup = new Map<string, Placement>()
 
-  constructor(root: Route) {
+  /** @param knownRoutes returns the routes of an alert in this tree if they are known, so that no matcher has to run */
+  constructor(root: Route, knownRoutes?: KnownRoutes) {
     this.#root = root
+    this.#knownRoutes = knownRoutes
     this.#routeIdentities = routeIdentities(root)
   }
 
@@ -36,7 +41,10 @@ export class Placements {
 
   /** Returns the groups of an alert with these labels, one for each matching route. */
   of(labels: LabelSet): readonly Placement[] {
-    return this.#byAlert.get(labels) ?? matchRoutes(this.#root, labels).map((route) => this.#placementIn(route, labels))
+    const prepared = this.#byAlert.get(labels)
+    if (prepared !== undefined) return prepared
+    const routes = this.#knownRoutes?.(labels) ?? matchRoutes(this.#root, labels)
+    return routes.map((route) => this.#placementIn(route, labels))
   }
 
   #placementIn(route: Route, alertLabels: LabelSet): Placement {

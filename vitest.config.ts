@@ -30,7 +30,10 @@ const withVite = { experimental: { viteModuleRunner: true } }
 const needVite = ['src/ui/**/*.test.ts', 'test/virtual-time/integrations/planted-integration.test.ts']
 
 /** These count the objects of the heap, which takes long in a worker that has run other files. */
-const needOwnWorker = ['src/api/read-model/alert-serializer.test.ts']
+const needOwnWorker = [
+  'src/api/read-model/alert-serializer.test.ts',
+  'test/virtual-time/configuration/memory-after-reloads.test.ts',
+]
 
 const needRealTime = [
   'test/real-time/**/*.test.ts',

@@ -92,6 +92,13 @@ export class WithheldAlerts {
 
   /** Call this at a start, once the groups are open. Continues with the alerts that the last process has kept. */
   start(): void {
+    this.#resumeFromDisk()
+    for (const [key, shared] of this.#shared.entries()) this.#resume(key, shared)
+    this.#shared.subscribe(({ key, value, isReplicated }) => isReplicated && value && this.#resume(key, value))
+  }
+
+  /** Apart from `start`, whose listener would otherwise keep `dispatcher` in memory after a reload. */
+  #resumeFromDisk(): void {
     const { alerts, clock, current, notificationLog } = this.#sources
     const { config, dispatcher } = current()
     const resolved = Iterator.from(alerts.includingPendingResolves()).filter((each) => isResolvedAt(each, clock.now()))
@@ -113,8 +120,6 @@ export class WithheldAlerts {
       const found = dispatcher.groupsWithKey(key).length > 0 ? similar.filter((each) => each.key === key) : similar
       if (found[0]) this.#resume(key, { ...found[0], alerts: last.stillOpenAmong(found.map(({ alert }) => alert)) })
     }
-    for (const [key, shared] of this.#shared.entries()) this.#resume(key, shared)
-    this.#shared.subscribe(({ key, value, isReplicated }) => isReplicated && value && this.#resume(key, value))
   }
 
   /** Returns the group of the alerts that have left the groups with this key. */

@@ -370,7 +370,7 @@ export class Coordinator {
    * inhibitor receives all alerts before the first group can be flushed.
    */
   #swap(next: Generation, placements: Placements): void {
-    const { alerts, capacity, clock, notificationLog, records, scheduler } = this.#options
+    const { alerts, capacity, clock } = this.#options
     const now = clock.now()
     const replaced = this.#loaded
     capacity?.configure(next.config)
@@ -389,6 +389,15 @@ export class Coordinator {
       this.#services.closer.withheld.start()
     }
     this.#services.handovers.check()
+    this.#startReclaiming()
+  }
+
+  /**
+   * The reclaimer lives as long as the server. If `#swap` created its callback, that would keep the variables of
+   * `#swap` in memory: the first generation, and through its groups every later one.
+   */
+  #startReclaiming(): void {
+    const { capacity, notificationLog, records, scheduler } = this.#options
     if (capacity === undefined) return
     this.#reclaimer ??= new Reclaimer({
       capacity,

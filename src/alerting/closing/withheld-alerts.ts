@@ -97,7 +97,7 @@ export class WithheldAlerts {
     this.#shared.subscribe(({ key, value, isReplicated }) => isReplicated && value && this.#resume(key, value))
   }
 
-  /** Apart from `start`, whose listener would otherwise keep `dispatcher` in memory after a reload. */
+  /** Do not inline this: the listener in `start` would then keep `dispatcher` in memory after a reload. */
   #resumeFromDisk(): void {
     const { alerts, clock, current, notificationLog } = this.#sources
     const { config, dispatcher } = current()

@@ -394,7 +394,7 @@ export class Coordinator {
 
   /**
    * The reclaimer lives as long as the server. If `#swap` created its callback, that would keep the variables of
-   * `#swap` in memory: the first generation, and through its groups every later one.
+   * `#swap` in memory, and with them the first generation and its groups.
    */
   #startReclaiming(): void {
     const { capacity, notificationLog, records, scheduler } = this.#options

@@ -119,6 +119,7 @@ export class Dispatcher {
     // The new configuration may have repaired a receiver, so undelivered notifications are sent again at once.
     for (const { group } of adopted) group.resume(now)
     predecessor?.stop()
+    for (const group of groups.values()) if (group.owner !== this.#owner) group.release()
     timers.retain(new Set([...this.#groups].map(({ name }) => name)))
   }
 
@@ -261,6 +262,7 @@ export class Dispatcher {
 
   #close(group: Group): void {
     this.#groups.delete(group)
+    group.release()
     this.#options.timers.forget(group.name)
     this.#options.bus.emit({ type: 'group closed', groupKey: group.key, groups: this.groupCount })
   }

@@ -41,6 +41,9 @@ export interface GroupOwner {
   onStop(group: Group): void
 }
 
+/** See `Group.release`. */
+const noOwner: GroupOwner = { delayedUntil: () => 0, notify: async () => false, onEmpty() {}, onStop() {} }
+
 export interface GroupOptions {
   readonly route: Route
   readonly labels: LabelSet
@@ -260,6 +263,14 @@ export class Group {
     this.#isStopped = true
     this.#flushTimer?.cancel()
     this.#owner.onStop(this)
+  }
+
+  /**
+   * Forgets the owner. Call this when a stopped group is no longer needed. A cache may keep an old dispatcher, whose
+   * groups the next one has adopted. They would keep that one in memory, its groups the one after it, and so on.
+   */
+  release(): void {
+    this.#owner = noOwner
   }
 
   #flushAt(at: Instant): void {
